@@ -65,7 +65,8 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
     @Override
     public final @Nullable String getString(int column) throws SQLException {
         AttributeValue value = readText(column);
-        return value == null ? null : text(value);
+        String own = value == null ? null : columns().text(column, value);
+        return value == null || own != null ? own : text(value);
     }
 
     private static String text(AttributeValue value) throws SQLException {
@@ -122,7 +123,7 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
     @Override
     public final @Nullable BigDecimal getBigDecimal(int column) throws SQLException {
         AttributeValue value = read(column);
-        return value == null ? null : ScalarReading.decimal(value);
+        return value == null ? null : (BigDecimal) columns().padded(column, ScalarReading.decimal(value));
     }
 
     @Override
@@ -192,7 +193,11 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
         try {
             return columns().mapping().nativeDocuments() && !isScalar(value)
                     ? nativeDocument(value)
-                    : DeclaredReading.of(value, columns().get(column).type(), times());
+                    : columns()
+                            .padded(
+                                    column,
+                                    DeclaredReading.of(
+                                            value, columns().get(column).type(), times()));
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
@@ -236,8 +241,12 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
             return type.cast(getObject(column));
         } else if (type == Array.class) {
             return type.cast(getArray(column));
+        } else if (type == String.class) {
+            return type.cast(getString(column));
+        } else if (type == BigDecimal.class) {
+            return type.cast(getBigDecimal(column));
         }
-        AttributeValue value = type == String.class ? readText(column) : read(column);
+        AttributeValue value = read(column);
         try {
             return value == null ? null : TypedReading.as(value, type, times());
         } catch (RuntimeException failure) {

@@ -64,7 +64,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
         this.sql = sql;
         this.query = connection.prepare(sql, keys);
         this.preparedFor = connection.options();
-        this.parameters = new BoundParameters(query.query().parameters());
+        this.parameters = new BoundParameters(query.query());
     }
 
     /** The query, prepared again if a property of the connection was changed since. */
@@ -235,17 +235,17 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
 
     @Override
     public void setFloat(int index, float value) throws SQLException {
-        bind(index, StoredValues.of(value));
+        bind(index, StoredValues.of(value), value);
     }
 
     @Override
     public void setDouble(int index, double value) throws SQLException {
-        bind(index, StoredValues.of(value));
+        bind(index, StoredValues.of(value), value);
     }
 
     @Override
     public void setBigDecimal(int index, @Nullable BigDecimal value) throws SQLException {
-        bind(index, value == null ? null : StoredValues.of(value));
+        bind(index, value == null ? null : StoredValues.of(value), value);
     }
 
     @Override

@@ -56,11 +56,7 @@ public final class CopyLoad {
                         + " OVERRIDING SYSTEM VALUE VALUES ("
                         + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
-            read(
-                    data,
-                    new BoundParameters(insert.parameters()),
-                    Arguments.of(List.of(), Instant.EPOCH, execution),
-                    rows);
+            read(data, new BoundParameters(insert), Arguments.of(List.of(), Instant.EPOCH, execution), rows);
             if (target.isInTransaction()) {
                 inOpenTransaction(insert, rows);
             } else if (heapBytes > memory / TRANSACTION_FACTOR) {

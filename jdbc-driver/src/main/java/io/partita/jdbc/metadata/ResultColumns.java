@@ -1,7 +1,12 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.planner.model.expression.PostgresqlText;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 /** The columns of a result, described once for all results of a statement that have them. */
 public final class ResultColumns {
     private final List<ColumnDescription> descriptions;
+    private final List<ColumnDescription> shown;
+    private final boolean hasForms;
     private final TypeMapping mapping;
     private final ZoneId timeZone;
     private @Nullable Map<String, Integer> exact;
@@ -30,6 +37,10 @@ public final class ResultColumns {
     public ResultColumns(List<ColumnDescription> descriptions, TypeMapping mapping, ZoneId timeZone) {
         this.descriptions = descriptions;
         this.mapping = mapping;
+        this.hasForms = mapping.dialect().has(Meaning.POSTGRESQL_TEXT);
+        this.shown = hasForms
+                ? descriptions.stream().map(ColumnDescription::inItsForm).toList()
+                : descriptions;
         this.timeZone = timeZone;
     }
 
@@ -52,7 +63,25 @@ public final class ResultColumns {
      * @param column from 1
      */
     public ColumnDescription get(int column) {
-        return descriptions.get(column - 1);
+        return shown.get(column - 1);
+    }
+
+    /** The text of a value of a column, or null if the dialect leaves it as it is stored. */
+    public @Nullable String text(int column, AttributeValue value) {
+        return hasForms
+                ? PostgresqlText.of(value, get(column).type(), get(column).form(), this::timeZone)
+                : null;
+    }
+
+    /** A value that was read of a column, with the scale or the length that the dialect keeps. */
+    public @Nullable Object padded(int column, @Nullable Object value) {
+        if (!hasForms) {
+            return value;
+        }
+        ValueForm form = get(column).form();
+        return value instanceof BigDecimal number
+                ? form.padded(number)
+                : value instanceof String text ? form.padded(text) : value;
     }
 
     public TypeMapping mapping() {

@@ -41,7 +41,7 @@ public final class ConnectionSettings {
         this.typeMapping = new TypeMapping(
                 text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
                 text(ConnectionProperty.NUMBER_TYPE).equals("numeric"),
-                dialect.isSql());
+                dialect);
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
     }

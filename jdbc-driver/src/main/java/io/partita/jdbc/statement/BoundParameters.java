@@ -7,11 +7,14 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.value.DocumentText;
 import io.partita.jdbc.value.StoredTimes;
+import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
+import java.math.BigDecimal;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.LocalDate;
@@ -39,12 +42,14 @@ public final class BoundParameters {
     private final List<ParameterDescription> descriptions;
     private final @Nullable AttributeValue[] values;
     private final boolean[] given;
+    private final boolean hasWholeDivision;
     private final BitSet displaced = new BitSet();
     private final BitSet displacedInBatch = new BitSet();
     private Map<Integer, SqlType> times = Map.of();
 
-    public BoundParameters(List<ParameterDescription> descriptions) {
-        this.descriptions = descriptions;
+    public BoundParameters(PreparedQuery query) {
+        this.hasWholeDivision = query.source().options().dialect().has(Meaning.WHOLE_DIVISION);
+        this.descriptions = query.parameters();
         this.values = new AttributeValue[descriptions.size()];
         this.given = new boolean[descriptions.size()];
     }
@@ -121,15 +126,23 @@ public final class BoundParameters {
         }
     }
 
-    /** Only a parameter beside text or an undeclared attribute needs its own type. */
+    /** Only a parameter beside text or an undeclared attribute needs its own type, and one that may decide a division. */
     private void noteTime(int position, @Nullable Object source) {
         SqlType expected = descriptions.get(position).type();
-        SqlType type = expected == SqlType.ANY || expected == SqlType.STRING ? timeType(source) : null;
+        SqlType type = mayDecideDivision(descriptions.get(position), source)
+                ? SqlType.NUMBER
+                : expected == SqlType.ANY || expected == SqlType.STRING ? timeType(source) : null;
         if (type != times.get(position)) {
             Map<Integer, SqlType> changed = new HashMap<>(times);
             changed.compute(position, (key, before) -> type);
             times = Map.copyOf(changed);
         }
+    }
+
+    private boolean mayDecideDivision(ParameterDescription use, @Nullable Object source) {
+        return hasWholeDivision
+                && use.attribute() == null
+                && (source instanceof BigDecimal || source instanceof Double || source instanceof Float);
     }
 
     private static @Nullable SqlType timeType(@Nullable Object source) {

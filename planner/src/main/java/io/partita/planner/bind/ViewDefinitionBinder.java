@@ -47,11 +47,17 @@ public final class ViewDefinitionBinder {
 
     /** The plan of CREATE VIEW, once its query has been bound. */
     Plan create(CreateView create) {
-        return create(create, binding.text());
+        return create(
+                create,
+                binding.text(),
+                View.dialectAt(
+                        binding.text(),
+                        create.query().position().offset(),
+                        binding.options().dialect()));
     }
 
     /** @param source the text to which the positions of the query refer */
-    private Plan.CreatingView create(CreateView create, String source) {
+    private Plan.CreatingView create(CreateView create, String source, SessionOptions.Dialect dialect) {
         Identifier name = create.view();
         if (create.orReplace() && create.ifNotExists()) {
             throw BindingRefusals.invalid(
@@ -69,7 +75,8 @@ public final class ViewDefinitionBinder {
                     name.position());
         }
         Position query = create.query().position();
-        String text = source.substring(query.offset(), query.offset() + query.length());
+
+        String text = View.text(source.substring(query.offset(), query.offset() + query.length()), dialect);
         if (text.length() > MAX_TEXT) {
             throw invalid(
                     "the query of a view has at most " + MAX_TEXT + " characters, and this one has " + text.length()
@@ -77,7 +84,7 @@ public final class ViewDefinitionBinder {
                     query);
         }
         OpenViews views = OpenViews.none().with(stored);
-        checkNames(create, bound(create, source, views));
+        checkNames(create, bound(create, source, dialect, views));
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
         View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
@@ -86,11 +93,11 @@ public final class ViewDefinitionBinder {
         return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
     }
 
-    private BoundView bound(CreateView create, String source, OpenViews views) {
+    private BoundView bound(CreateView create, String source, SessionOptions.Dialect dialect, OpenViews views) {
         Binding inner = new Binding(
                 source,
                 binding.catalog(),
-                binding.options(),
+                binding.options().withDialect(dialect),
                 new ParameterSlots(),
                 Literals.FIXED,
                 views,
@@ -161,7 +168,7 @@ public final class ViewDefinitionBinder {
         }
         CreateView copy =
                 new CreateView(false, false, rename.name(), ViewBinder.names(view), ViewBinder.parse(view), position);
-        return new Plan.RenamingView(view, create(copy, view.query()));
+        return new Plan.RenamingView(view, create(copy, view.query(), view.dialect()));
     }
 
     /** A view reads another if binding it within the other makes a cycle. */

@@ -55,7 +55,9 @@ final class AttributeRows implements RowCursor {
 
     private void add(String name, SqlType type, SqlTable table) {
         if (names.add(name)) {
-            columns.add(new ColumnDescription(name, type, table.name(), name).required(table.requiresInStar(name)));
+            columns.add(new ColumnDescription(name, type, table.name(), name)
+                    .required(table.requiresInStar(name))
+                    .withForm(table.form(name)));
         }
     }
 

@@ -75,7 +75,8 @@ final class ReturnedRows {
         present.forEach(types::putIfAbsent);
         List<ColumnDescription> columns = new ArrayList<>();
         types.forEach((name, type) -> columns.add(new ColumnDescription(name, type, table.name(), name)
-                .required(table.primaryKey().contains(name))));
+                .required(table.primaryKey().contains(name))
+                .withForm(table.form(name))));
         return columns;
     }
 }

@@ -60,7 +60,7 @@ public record Binding(
                 OpenViews.none(),
                 List.of(),
                 new LinkedHashSet<>(),
-                new StatementNames(catalog.samples()),
+                new StatementNames(catalog.samples(), options.dialect().has(Meaning.DECLARED_NAMES)),
                 new AtomicBoolean(),
                 new PlanningWork(PART_BYTES),
                 new Stages());
@@ -75,7 +75,7 @@ public record Binding(
         return new Binding(
                 view.query(),
                 catalog,
-                options,
+                options.withDialect(view.dialect()),
                 new ParameterSlots(),
                 Literals.FIXED,
                 views.with(view.name()),
@@ -130,6 +130,23 @@ public record Binding(
                 options,
                 parameters,
                 Literals.FIXED,
+                views,
+                hints,
+                warnings,
+                names,
+                movesSequences,
+                work,
+                stages);
+    }
+
+    /** The same for a part of the text that is written in another dialect. */
+    public Binding in(SessionOptions.Dialect dialect) {
+        return new Binding(
+                text,
+                catalog,
+                options.withDialect(dialect),
+                parameters,
+                literals,
                 views,
                 hints,
                 warnings,

@@ -6,6 +6,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ public final class ParameterSlots {
         this(Map.of());
     }
 
-    /** @param times DATE or TIMESTAMP, for each parameter that the caller has bound as one */
+    /** @param times DATE or TIMESTAMP, for each parameter that the caller has bound as one; NUMBER for an operand that may have a fraction */
     public ParameterSlots(Map<Integer, SqlType> times) {
         this.times = times;
     }
@@ -31,9 +32,14 @@ public final class ParameterSlots {
     /** Casts a parameter that was bound as a time, whose value is text, to its type. Returns other scalars unchanged. */
     public Scalar typed(Scalar value) {
         SqlType type = value instanceof Scalar.Argument argument ? times.get(argument.slot()) : null;
-        return type == null
+        return type == null || type == SqlType.NUMBER
                 ? value
                 : ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
+    }
+
+    /** The form of a parameter that is an operand of arithmetic. */
+    public ValueForm form(int slot) {
+        return times.containsKey(slot) ? ValueForm.NONE : ValueForm.INTEGER;
     }
 
     /** The slot of a parameter. */

@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -94,7 +95,7 @@ final class ColumnBinder {
 
     /** The column with a default, which is tried now so that no INSERT fails of it. */
     ColumnDefinition withDefault(ColumnDefinition column, Expression value) {
-        String text = StatementFormatter.formatOperand(value);
+        String text = StatementFormatter.formatOperand(new DialectBinder(binding, null).stored(value));
         if (text.length() > LONGEST_DEFAULT) {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }

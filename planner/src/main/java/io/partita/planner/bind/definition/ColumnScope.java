@@ -11,6 +11,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -61,6 +62,13 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
     @Override
     public boolean holdsInstants(Scalar scalar) {
         return column(attribute(scalar)).map(Column::name).filter(ofInstants).isPresent();
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return column(attribute(leaf))
+                .map(column -> ValueForm.of(column.type(), column.declaredType()))
+                .orElse(ValueForm.NONE);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.TableDefinition;
@@ -24,6 +25,7 @@ import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -100,6 +102,12 @@ final class TableDeclaration {
         draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
+            if (draft.binding.has(Meaning.STRICT_TABLES)) {
+                draft.options.putIfAbsent(TableTraits.COLUMNS_TAG, TableTraits.CLOSED);
+                if (draft.binding.catalog().capabilities().hasGate()) {
+                    draft.options.putIfAbsent(GatedTables.OPTION, GatedTables.ALWAYS);
+                }
+            }
             if (draft.binding.catalog().isOnCurrentEngine()
                     && !draft.binding.options().transactions().hasAmazonLimits()) {
                 draft.options.put(TableSchema.ANY_INDEX_KEYS, "true");
@@ -155,7 +163,7 @@ final class TableDeclaration {
                     .toList();
         } else if (sort != null) {
             throw withoutKey();
-        } else if (mayBeImplied) {
+        } else if (mayBeImplied && !draft.binding.has(Meaning.STRICT_TABLES)) {
             implyKey();
         }
     }

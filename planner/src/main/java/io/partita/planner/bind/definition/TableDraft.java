@@ -262,7 +262,7 @@ final class TableDraft {
                             + (isStored ? " or read the clock" : ""),
                     expression.position());
         }
-        return RuleText.renamed(StatementFormatter.format(expression), scope::name);
+        return RuleText.renamed(StatementFormatter.format(binder.dialect().stored(expression)), scope::name);
     }
 
     private static boolean varies(Scalar scalar, boolean withTime) {

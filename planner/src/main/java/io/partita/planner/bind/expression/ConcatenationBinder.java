@@ -87,6 +87,8 @@ final class ConcatenationBinder {
         if (side.type().stored() == AttributeType.M) {
             return Conversions.castOf(expressions.types().asTextOfJson(side.scalar(), SqlType.STRING), SqlType.STRING);
         }
-        return expressions.coercion().named(side.written(), side.scalar());
+        return expressions
+                .coercion()
+                .named(side.written(), expressions.dialect().text(side.scalar()));
     }
 }

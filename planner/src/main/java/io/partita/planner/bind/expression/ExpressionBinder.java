@@ -90,6 +90,10 @@ public final class ExpressionBinder {
         return types;
     }
 
+    public DialectBinder dialect() {
+        return new DialectBinder(binding, scope);
+    }
+
     public OperandCoercion coercion() {
         return coercion;
     }
@@ -124,7 +128,7 @@ public final class ExpressionBinder {
     /** Binds an expression whose literals belong to the plan. */
     public Scalar bind(Expression expression) {
         AttributeValue literal = literals.plain(expression);
-        return literal == null ? counted(expression) : new Scalar.Constant(literal);
+        return literal == null ? counted(expression) : dialect().literal(expression, literal);
     }
 
     /** Binds an expression that may be a literal which the plan does not depend on. */
@@ -162,7 +166,8 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.MissingLiteral) {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call) {
-            return functions.bind(call);
+            Scalar switched = dialect().switched(call);
+            return switched == null ? functions.bind(call) : switched;
         } else if (predicates.binds(expression)) {
             return coercion.withinCondition(() -> predicates.bind(expression));
         } else if (isCollection(expression)) {
@@ -300,8 +305,9 @@ public final class ExpressionBinder {
         if (temporal != null) {
             return temporal;
         }
-        return function.of(
-                operand(arithmetic, arithmetic.left(), left), operand(arithmetic, arithmetic.right(), right));
+        Scalar first = operand(arithmetic, arithmetic.left(), left);
+        Scalar second = operand(arithmetic, arithmetic.right(), right);
+        return function == ScalarFunctions.DIVIDE ? dialect().quotient(first, second) : function.of(first, second);
     }
 
     /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */
@@ -403,7 +409,10 @@ public final class ExpressionBinder {
         binding.parameters().expect(cast.operand(), type, null);
         List<Scalar> operands = new ArrayList<>();
         boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
-        operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
+        operands.add(
+                dropsZone
+                        ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP)
+                        : type == SqlType.STRING ? dialect().text(operand) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
         Scalar converted = new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);

@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,11 @@ public abstract class ForwardingScope implements Scope {
     @Override
     public SqlType type(Scalar leaf) {
         return scope.type(leaf);
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return scope.form(leaf);
     }
 
     @Override

@@ -281,7 +281,13 @@ public final class FunctionBinder {
         Scalar operand = switch (parameter.type()) {
             case "NUMBER" -> expressions.number(argument, bound);
             case "STRING|NUMBER|BOOLEAN" ->
-                expressions.coercion().named(argument, expressions.types().asTextOfJson(bound, SqlType.STRING));
+                expressions
+                        .coercion()
+                        .named(
+                                argument,
+                                expressions
+                                        .types()
+                                        .asTextOfJson(expressions.dialect().text(bound), SqlType.STRING));
             case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
             default -> expressions.coercion().named(argument, bound);
         };

@@ -23,7 +23,6 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Predicates, which are true, false or unknown. */
 final class PredicateBinder {
@@ -271,8 +270,10 @@ final class PredicateBinder {
         operands.add(expressions.bind(like.pattern()));
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
         expressions.searches().like(operands.get(0));
-        Optional<Expression> escape = like.escape();
-        escape.ifPresent(character -> operands.add(expressions.bind(character)));
+        like.escape()
+                .map(expressions::bind)
+                .or(() -> expressions.dialect().escape(operands.get(1)))
+                .ifPresent(operands::add);
         return new Scalar.Call(
                 like.ignoringCase() || expressions.ignoresCase(operands.get(0))
                         ? ScalarFunctions.ILIKE

@@ -62,6 +62,10 @@ public final class ScalarTypes {
         return type == SqlType.JSON ? SqlType.ANY : type;
     }
 
+    public ScalarForms forms() {
+        return new ScalarForms(this, scope);
+    }
+
     /** Where the values of a scalar come from. */
     public ValueOrigin origin(Scalar scalar) {
         if (!(scalar instanceof Scalar.Call call)) {
@@ -99,7 +103,9 @@ public final class ScalarTypes {
 
     /** The column of a result that a computed scalar is. */
     public ColumnDescription describe(String label, Scalar scalar) {
-        return new ColumnDescription(label, of(scalar), null, null).withOrigin(origin(scalar));
+        return new ColumnDescription(label, of(scalar), null, null)
+                .withOrigin(origin(scalar))
+                .withForm(forms().of(scalar));
     }
 
     /** Prepares a scalar for a cast or an assignment to a type: a JSON string gets its quotes where they count. */

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,11 @@ public interface Scope {
 
     /** The type of a scalar that {@link #resolve} gave; ANY if nothing is known. */
     SqlType type(Scalar leaf);
+
+    /** The form of such a scalar, if it says more than the type. */
+    default ValueForm form(Scalar leaf) {
+        return ValueForm.NONE;
+    }
 
     /** Where the values of such a scalar come from. */
     default ValueOrigin valueOrigin(Scalar leaf) {

@@ -10,6 +10,7 @@ import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -71,6 +72,10 @@ final class CommonColumn {
                         null,
                         null,
                         typed.stream().anyMatch(ColumnDescription::isSampled))
+                .withForm(typed.stream()
+                        .map(ColumnDescription::certainForm)
+                        .reduce(ValueForm::beside)
+                        .orElse(ValueForm.NONE))
                 .withOrigin(
                         isMixed
                                 ? ValueOrigin.NUMBERS_AND_LITERALS

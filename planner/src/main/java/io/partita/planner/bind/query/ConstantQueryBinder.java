@@ -75,7 +75,9 @@ final class ConstantQueryBinder {
             List<CommonColumn.Branch> branches = new ArrayList<>();
             for (List<Scalar> row : rows) {
                 branches.add(CommonColumn.Branch.of(
-                        new ColumnDescription("_" + (i + 1), types.of(row.get(i)), null, null), row.get(i)));
+                        new ColumnDescription("_" + (i + 1), types.of(row.get(i)), null, null)
+                                .withForm(types.forms().of(row.get(i))),
+                        row.get(i)));
             }
             columns.add(CommonColumn.of(branches));
             for (int row = 0; row < rows.size(); row++) {

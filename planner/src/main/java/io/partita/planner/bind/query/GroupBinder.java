@@ -25,6 +25,7 @@ import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -208,7 +209,8 @@ final class GroupBinder {
                         scope.field(
                                 bound,
                                 () -> new BoundField.Grouped(keys.size() + column),
-                                type(bound.function(), bound.operands()),
+                                new ColumnDescription("", type(bound.function(), bound.operands()), null, null)
+                                        .withForm(types.forms().of(bound.function(), bound.operands())),
                                 call));
     }
 
@@ -339,7 +341,13 @@ final class GroupBinder {
         PlanningWork.checkRunning();
         int key = keys.indexOf(expressions.comparison().formed(scalar));
         if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
-            return scope.field(new BoundField.Grouped(key), types.of(scalar), written(scalar));
+            BoundField grouped = new BoundField.Grouped(key);
+            return scope.field(
+                    grouped,
+                    () -> grouped,
+                    new ColumnDescription("", types.of(scalar), null, null)
+                            .withForm(types.forms().of(scalar)),
+                    written(scalar));
         }
         if (scalar instanceof Scalar.Column column && scope.isOfRow(column)) {
             if (isDetermined(column)) {

@@ -26,6 +26,7 @@ import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -458,7 +459,8 @@ final class RelationScope implements Scope {
                 : new BoundField.Outer(1, column.index(), StatementFormatter.format(written));
         ColumnDescription described = new ColumnDescription("", around.type(column), null, null)
                 .withMembers(around.describe(column).members())
-                .withOrigin(around.valueOrigin(column));
+                .withOrigin(around.valueOrigin(column))
+                .withForm(around.form(column));
         return field(meaning, () -> meaning, described, written);
     }
 
@@ -525,6 +527,11 @@ final class RelationScope implements Scope {
     @Override
     public SqlType type(Scalar leaf) {
         return origin(leaf).map(ColumnDescription::certainType).orElse(SqlType.ANY);
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return origin(leaf).map(ColumnDescription::form).orElse(ValueForm.NONE);
     }
 
     @Override

@@ -157,7 +157,8 @@ public final class SelectListBinder {
                                 table.name(),
                                 column.name(),
                                 column.origin() == Column.Origin.SAMPLED)
-                        .required(table.requires(column.name())))
+                        .required(table.requires(column.name()))
+                        .withForm(table.form(column.name())))
                 .toList();
     }
 }

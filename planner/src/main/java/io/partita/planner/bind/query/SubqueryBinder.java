@@ -35,7 +35,9 @@ final class SubqueryBinder {
             return scope.field(
                     value,
                     () -> value,
-                    new ColumnDescription("", column.certainType(), null, null).withOrigin(column.origin()),
+                    new ColumnDescription("", column.certainType(), null, null)
+                            .withOrigin(column.origin())
+                            .withForm(column.form()),
                     expression);
         } else if (expression instanceof Expression.Exists exists) {
             BoundRelation.Query bound = relations.bind(exists.query(), scope);

@@ -29,6 +29,7 @@ import io.partita.planner.model.plan.WindowCall.FrameBound;
 import io.partita.planner.model.plan.WindowCall.FrameBoundKind;
 import io.partita.planner.model.plan.WindowCall.FrameExclusion;
 import io.partita.planner.model.plan.WindowCall.FrameUnit;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -119,7 +120,15 @@ final class WindowBinder {
             group.calls().add(place.call());
         }
         int inGroup = index;
-        return scope.field(place, () -> new BoundField.Windowed(before(group) + inGroup), type, call);
+        return scope.field(
+                place,
+                () -> new BoundField.Windowed(before(group) + inGroup),
+                new ColumnDescription("", type, null, null)
+                        .withForm(expressions
+                                .types()
+                                .forms()
+                                .of(place.call().function(), place.call().operands())),
+                call);
     }
 
     private int before(Gathered group) {

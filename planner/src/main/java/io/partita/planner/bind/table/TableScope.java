@@ -18,6 +18,7 @@ import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -187,6 +188,12 @@ public final class TableScope implements Scope {
     }
 
     @Override
+    public ValueForm form(Scalar leaf) {
+        String attribute = attribute(leaf);
+        return attribute == null ? ValueForm.NONE : table.form(attribute);
+    }
+
+    @Override
     public @Nullable KeyType keyType(Scalar scalar) {
         return scalar instanceof Scalar.Attribute attribute && attribute.path().isTopLevel()
                 ? KeyType.of(table, attribute.path().attribute())
@@ -220,6 +227,7 @@ public final class TableScope implements Scope {
                         table.name(),
                         attribute,
                         column(attribute).isEmpty())
-                .required(table.requires(attribute));
+                .required(table.requires(attribute))
+                .withForm(table.form(attribute));
     }
 }

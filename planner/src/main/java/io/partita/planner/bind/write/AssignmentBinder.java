@@ -24,6 +24,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
@@ -124,7 +125,7 @@ final class AssignmentBinder {
             return set(
                     path,
                     byDefault == null ? new Expression.NullLiteral(clause.position()) : byDefault,
-                    new ExpressionBinder(binding.fixed(), null));
+                    new ExpressionBinder(binding.fixed().in(SessionOptions.Dialect.SQL), null));
         }
         UpdateValueBinder values = new UpdateValueBinder(binding, expressions, new Scalar.Attribute(path));
         if (clause.value() instanceof FunctionCall call && UpdateValueBinder.isSetFunction(call)) {

@@ -37,7 +37,11 @@ public final class DefaultBinder {
 
     public static Scalar bind(ColumnDefault.Value value, SqlCatalog catalog, SessionOptions options) {
         Binding own = new Binding(
-                RuleText.SELECT + value.expression(), catalog, options, new ParameterSlots(), Literals.FIXED);
+                RuleText.SELECT + value.expression(),
+                catalog,
+                options.withDialect(SessionOptions.Dialect.SQL),
+                new ParameterSlots(),
+                Literals.FIXED);
         return bind(RuleText.parse(value.expression()), own);
     }
 

@@ -24,13 +24,14 @@ public final class DeleteBinder {
     }
 
     public BoundStatement bind(Delete delete, List<Query.CommonTable> with) {
-        SqlTable table = binding.table(delete.table());
-        TableScope scope = new TableScope(binding, table, delete.alias().orElse(null));
+        WriteTarget target = WriteTarget.of(binding, delete.table(), delete.alias());
+        SqlTable table = target.table();
+        TableScope scope = target.scope();
         WriteScope names = new WriteScope(
                 binding, scope, new WrittenTable(delete.table(), delete.alias(), delete.hints(), delete.using(), with));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         BoundHints hints = new HintBinder(binding, scope).bind(delete.hints());
-        WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, delete.where());
+        WriteConditions conditions = WriteConditions.of(binding, target, names, expressions, delete.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =
                 new ReturningBinder(binding, scope, names).bind(delete.returning(), ReturningBinder.WriteKind.DELETE);

@@ -40,6 +40,7 @@ import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -51,6 +52,7 @@ import java.util.Set;
 public final class InsertBinder {
     private final Binding binding;
     private final Insert insert;
+    private final WriteTarget target;
     private final SqlTable table;
     private final TableScope scope;
     private final ExpressionBinder values;
@@ -59,9 +61,10 @@ public final class InsertBinder {
 
     public InsertBinder(Binding binding, Insert insert) {
         this.binding = binding;
-        this.insert = insert;
-        this.table = binding.table(insert.table());
-        this.scope = new TableScope(binding, table, insert.alias().orElse(null));
+        this.target = WriteTarget.of(binding, insert.table(), insert.alias());
+        this.table = target.table();
+        this.insert = insert.with(withColumns(insert));
+        this.scope = target.scope().view() == null ? target.scope() : new TableScope(binding, table, null);
         this.values = new ExpressionBinder(binding, null);
         this.rules = ColumnRules.of(table.description().definition());
         RowDefaults declared = DefaultBinder.of(table, binding.catalog(), binding.options());
@@ -78,9 +81,38 @@ public final class InsertBinder {
                                 identity.range()));
     }
 
+    /** Lists the columns of the table where the statement names those of a view, or may leave out the last ones. */
+    private Statement.InsertSource withColumns(Insert written) {
+        Statement.InsertSource source = written.source();
+        boolean isOfView = target.scope().view() != null;
+        if (isOfView
+                && (source instanceof InsertValue
+                        || written.onConflict()
+                                .filter(clause -> !(clause instanceof Statement.DoNothing))
+                                .isPresent())) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "this view takes neither whole items nor a conflict's target; write the table " + table.name()
+                            + " itself",
+                    written.table().position());
+        } else if (source instanceof InsertRows rows
+                && (isOfView || (table.isSqlTable() && binding.has(Meaning.INSERT_BY_POSITION)))) {
+            return new InsertRows(
+                    target.filled(rows.columns(), rows.rows().get(0).elements().size(), rows.position()),
+                    rows.rows(),
+                    rows.position());
+        }
+        return source instanceof InsertQuery query && isOfView
+                ? new InsertQuery(
+                        target.filled(query.columns(), Integer.MAX_VALUE, query.position()),
+                        query.query(),
+                        query.position())
+                : source;
+    }
+
     public BoundStatement bind() {
         new HintBinder(binding, scope).bind(insert.hints());
-        ReturningBinder returning = new ReturningBinder(binding, scope, null);
+        ReturningBinder returning = new ReturningBinder(binding, target.scope(), null);
         List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();
         Conflict conflict = conflict();
         WritePlan.Put put = new WritePlan.Put(

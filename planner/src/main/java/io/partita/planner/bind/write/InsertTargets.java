@@ -11,6 +11,7 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -59,7 +60,8 @@ final class InsertTargets {
         List<String> byName = columns.stream()
                 .map(column -> find(column).map(Column::name).orElse(column.label()))
                 .toList();
-        if (goesByName(fixed, byName, star != null)) {
+        boolean isByPosition = table.isSqlTable() && binding.has(Meaning.INSERT_BY_POSITION);
+        if (!isByPosition && goesByName(fixed, byName, star != null)) {
             warnIfPositionsDiffer(fixed, star != null);
             return byName;
         } else if (fixed.size() > declared.size()) {
@@ -68,8 +70,9 @@ final class InsertTargets {
                             + declared.size() + "; list the attributes: INSERT INTO "
                             + DefinitionText.name(table.name()) + " (a, b) SELECT …",
                     query.position());
+        } else if (!isByPosition) {
+            warnIfNamesDiffer(fixed, byName);
         }
-        warnIfNamesDiffer(fixed, byName);
         List<String> attributes = new ArrayList<>();
         Iterator<String> next = declared.iterator();
         for (int i = 0; i < columns.size(); i++) {

@@ -57,8 +57,6 @@ final class ReturnedScope extends ForwardingScope {
     ColumnDescription describe(SelectListBinder.Item item) {
         boolean isCarried =
                 AttributePaths.of(List.of(item.scalar())).attributes().stream().anyMatch(WriteScope::isSubquery);
-        return isCarried
-                ? new ColumnDescription(item.column().label(), new ScalarTypes(this).of(item.scalar()), null, null)
-                : item.column();
+        return isCarried ? new ScalarTypes(this).describe(item.column().label(), item.scalar()) : item.column();
     }
 }

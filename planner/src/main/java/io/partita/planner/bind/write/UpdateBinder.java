@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class UpdateBinder {
     private final Binding binding;
     private final Update update;
+    private final WriteTarget target;
     private final SqlTable table;
     private final TableScope scope;
     private final WriteScope names;
@@ -28,8 +29,9 @@ public final class UpdateBinder {
     public UpdateBinder(Binding binding, Update update, List<Query.CommonTable> with) {
         this.binding = binding;
         this.update = update;
-        this.table = binding.table(update.table());
-        this.scope = new TableScope(binding, table, update.alias().orElse(null));
+        this.target = WriteTarget.of(binding, update.table(), update.alias());
+        this.table = target.table();
+        this.scope = target.scope();
         this.names = new WriteScope(
                 binding, scope, new WrittenTable(update.table(), update.alias(), update.hints(), update.from(), with));
         this.expressions = new ExpressionBinder(binding, names);
@@ -38,7 +40,7 @@ public final class UpdateBinder {
     public BoundStatement bind() {
         BoundHints hints = new HintBinder(binding, scope).bind(update.hints());
         List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(update.clauses());
-        WriteConditions conditions = WriteConditions.of(binding, table, names, expressions, update.where());
+        WriteConditions conditions = WriteConditions.of(binding, target, names, expressions, update.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =
                 new ReturningBinder(binding, scope, names).bind(update.returning(), ReturningBinder.WriteKind.UPDATE);

@@ -14,6 +14,7 @@ import io.partita.parser.syntax.Statement.MergeClause;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,10 @@ public final class WriteBinding {
         List<Identifier> columns = !listed.isEmpty()
                 ? listed
                 : binding.table(table).definition().columns().stream()
+                        .limit(
+                                binding.has(Meaning.INSERT_BY_POSITION)
+                                        ? row.elements().size()
+                                        : Long.MAX_VALUE)
                         .map(column -> new Identifier(column.name(), true, position))
                         .toList();
         if (columns.size() != row.elements().size()) {

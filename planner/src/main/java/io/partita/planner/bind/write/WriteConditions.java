@@ -25,15 +25,18 @@ import org.jspecify.annotations.Nullable;
 /** The WHERE of an UPDATE or DELETE: what is known of it without its subqueries, and the query that finds the items. */
 final class WriteConditions {
     private final Binding binding;
+    private final WriteTarget target;
     private final SqlTable table;
     private final WriteScope scope;
     private final Optional<Expression> where;
     private final List<Scalar> plain = new ArrayList<>();
     private final List<Expression> withSubqueries = new ArrayList<>();
 
-    private WriteConditions(Binding binding, SqlTable table, WriteScope scope, Optional<Expression> where) {
+    private WriteConditions(Binding binding, WriteTarget target, WriteScope scope, Optional<Expression> where) {
         this.binding = binding;
-        this.table = table;
+        this.target = target;
+        this.table = target.table();
+        this.plain.addAll(target.conjuncts());
         this.scope = scope;
         this.where = where;
     }
@@ -41,11 +44,11 @@ final class WriteConditions {
     /** Binds a WHERE; conjuncts that have subqueries are for the query only. */
     static WriteConditions of(
             Binding binding,
-            SqlTable table,
+            WriteTarget target,
             WriteScope scope,
             ExpressionBinder expressions,
             Optional<Expression> where) {
-        WriteConditions conditions = new WriteConditions(binding, table, scope, where);
+        WriteConditions conditions = new WriteConditions(binding, target, scope, where);
         if (scope.written().others().isPresent()) {
             where.ifPresent(conditions.withSubqueries::add);
         } else {
@@ -101,7 +104,8 @@ final class WriteConditions {
         table.description().definition().key().attributes().forEach(attribute -> attributes.add(attribute.name()));
         attributes.addAll(guard.unchanged());
         List<SelectItem> items = new ArrayList<>();
-        attributes.forEach(attribute -> items.add(scope.written().attribute(attribute)));
+        attributes.forEach(attribute -> items.add(scope.written()
+                .attribute(target.nameOf(attribute, scope.written().table().position()))));
         List<Expression> subqueries = scope.subqueries();
         for (int i = 0; i < subqueries.size(); i++) {
             attributes.add(WriteScope.name(i));

@@ -16,6 +16,7 @@ import io.partita.planner.bind.table.ViewOutputs;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -81,6 +82,11 @@ final class WriteScope extends ForwardingScope {
     @Override
     public SqlType type(Scalar leaf) {
         return column(leaf).map(ColumnDescription::type).orElseGet(() -> table.type(leaf));
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return column(leaf).map(ColumnDescription::form).orElseGet(() -> table.form(leaf));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.reduction;
 
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
@@ -28,6 +29,7 @@ final class PortableFunctions {
     static {
         add("", ScalarFunctions.values());
         add("coercion", Coercion.values());
+        add("dialect", DialectFunction.values());
         add("typed", TypedText.values());
         add("json", JsonCoercion.values());
         add("concatenation", DocumentConcatenation.values());

@@ -11,6 +11,7 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
 
@@ -116,6 +117,13 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
     public boolean isSqlTable() {
         return TableTraits.isSqlTable(description.definition());
+    }
+
+    /** The form of the values of a column. */
+    public ValueForm form(String attribute) {
+        return column(attribute)
+                .map(column -> ValueForm.of(column.type(), column.declaredType()))
+                .orElse(ValueForm.NONE);
     }
 
     /** Whether it has the option {@code columns = 'closed'}, which refuses undeclared attributes. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -32,6 +33,9 @@ public record View(
         BoundNames unconfirmed)
         implements Named {
 
+    /** Begins the text of a query that was written in the dialect {@code postgresql}. */
+    private static final String POSTGRESQL = "/* postgresql */ ";
+
     public View {
         columns = List.copyOf(columns);
         tables = List.copyOf(tables);
@@ -41,6 +45,23 @@ public record View(
     public View(
             String name, NameCase nameCase, List<String> columns, String query, List<String> tables, Instant madeAt) {
         this(name, nameCase, columns, query, tables, madeAt, null, null, BoundNames.NONE);
+    }
+
+    /** The text that a view keeps of a query in a dialect. */
+    public static String text(String query, SessionOptions.Dialect dialect) {
+        return dialect == SessionOptions.Dialect.POSTGRESQL ? POSTGRESQL + query : query;
+    }
+
+    /** The dialect of the query at an offset of a statement. It is that of the session, unless the statement is one that {@link #statement} has printed. */
+    public static SessionOptions.Dialect dialectAt(String statement, int offset, SessionOptions.Dialect session) {
+        return statement.startsWith(POSTGRESQL, offset - POSTGRESQL.length())
+                ? SessionOptions.Dialect.POSTGRESQL
+                : session;
+    }
+
+    /** The dialect in which its query was written, and is read by every session. */
+    public SessionOptions.Dialect dialect() {
+        return query.startsWith(POSTGRESQL) ? SessionOptions.Dialect.POSTGRESQL : SessionOptions.Dialect.SQL;
     }
 
     /** The CREATE VIEW statement, without a semicolon. */

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.ZonedDateTime;
@@ -83,7 +84,11 @@ public sealed interface Scalar {
      *
      * @param type that the statement gives it, as {@code DATE '2024-05-17'} does; null if the value says it
      */
-    record Constant(AttributeValue value, @Nullable SqlType type) implements Scalar {
+    record Constant(AttributeValue value, @Nullable SqlType type, ValueForm form) implements Scalar {
+        public Constant(AttributeValue value, @Nullable SqlType type) {
+            this(value, type, ValueForm.NONE);
+        }
+
         public Constant(AttributeValue value) {
             this(value, null);
         }

@@ -34,6 +34,7 @@ public final class StatementNames {
     private static final int MOST_REPORTED = 100;
 
     private final TableSamples samples;
+    private final boolean closesSqlTables;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
@@ -47,7 +48,9 @@ public final class StatementNames {
 
     private record Mention(List<SqlTable> tables, Identifier name, Use use) {}
 
-    public StatementNames(TableSamples samples) {
+    /** @param closesSqlTables whether every SQL table counts as closed */
+    public StatementNames(TableSamples samples, boolean closesSqlTables) {
+        this.closesSqlTables = closesSqlTables;
         this.samples = samples;
     }
 
@@ -140,6 +143,8 @@ public final class StatementNames {
                 : use == Use.ASSIGNED && known.get().origin() == Column.Origin.SAMPLED;
         if (needsOpenTable && tables.stream().allMatch(SqlTable::isClosed)) {
             throw describe(mention).refusalOfClosedTable();
+        } else if (needsOpenTable && closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
+            throw describe(mention).refusalOfUndeclared();
         } else if (known.isEmpty()) {
             tables.forEach(table -> incomplete.put(table.name(), table));
             unsampled.merge(

@@ -68,6 +68,13 @@ public record UnsampledName(
                 name.position());
     }
 
+    QueryException refusalOfUndeclared() {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_COLUMN,
+                noColumn() + advice() + " ALTER TABLE … ADD COLUMN declares another",
+                name.position());
+    }
+
     private String noColumn() {
         return "table \"" + String.join("\" or \"", tables) + "\" has no column \"" + name.text() + "\"";
     }

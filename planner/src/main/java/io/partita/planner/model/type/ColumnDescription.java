@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param source what metadata names in place of the table and the attribute, or null
  * @param isRequired whether no row of the result has NULL in it
  * @param origin what the binder knows of its values beyond the type
+ * @param form NONE if the type says all
  */
 public record ColumnDescription(
         String label,
@@ -24,7 +25,8 @@ public record ColumnDescription(
         @Nullable Members members,
         @Nullable Source source,
         boolean isRequired,
-        ValueOrigin origin) {
+        ValueOrigin origin,
+        ValueForm form) {
 
     /**
      * A column of a view, or a path into a document. A tool writes an edited cell to the column of this name.
@@ -37,7 +39,7 @@ public record ColumnDescription(
 
     public ColumnDescription(
             String label, SqlType type, @Nullable String table, @Nullable String attribute, boolean isSampled) {
-        this(label, type, table, attribute, isSampled, null, null, false, ValueOrigin.UNKNOWN);
+        this(label, type, table, attribute, isSampled, null, null, false, ValueOrigin.UNKNOWN, ValueForm.NONE);
     }
 
     /** A column whose type is declared or computed. */
@@ -47,15 +49,18 @@ public record ColumnDescription(
 
     /** The same column under another name. */
     public ColumnDescription as(String newLabel) {
-        return new ColumnDescription(newLabel, type, table, attribute, isSampled, members, source, isRequired, origin);
+        return new ColumnDescription(
+                newLabel, type, table, attribute, isSampled, members, source, isRequired, origin, form);
     }
 
     public ColumnDescription withMembers(@Nullable Members others) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, others, source, isRequired, origin);
+        return new ColumnDescription(
+                label, type, table, attribute, isSampled, others, source, isRequired, origin, form);
     }
 
     public ColumnDescription from(@Nullable Source other) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, members, other, isRequired, origin);
+        return new ColumnDescription(
+                label, type, table, attribute, isSampled, members, other, isRequired, origin, form);
     }
 
     /** The same column as the value at a path into a document. */
@@ -64,11 +69,32 @@ public record ColumnDescription(
     }
 
     public ColumnDescription required(boolean value) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value, origin);
+        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value, origin, form);
     }
 
     public ColumnDescription withOrigin(ValueOrigin other) {
-        return new ColumnDescription(label, type, table, attribute, isSampled, members, source, isRequired, other);
+        return new ColumnDescription(
+                label, type, table, attribute, isSampled, members, source, isRequired, other, form);
+    }
+
+    public ColumnDescription withForm(ValueForm other) {
+        return other.equals(form)
+                ? this
+                : new ColumnDescription(
+                        label, type, table, attribute, isSampled, members, source, isRequired, origin, other);
+    }
+
+    /** The same with the type INTEGER or BIGINT, if it is a computed whole number. */
+    public ColumnDescription inItsForm() {
+        return type == SqlType.NUMBER && form.isWhole()
+                ? new ColumnDescription(
+                        label, form.type(), table, attribute, isSampled, members, source, isRequired, origin, form)
+                : this;
+    }
+
+    /** The form that expressions may rely on. */
+    public ValueForm certainForm() {
+        return form.equals(ValueForm.NONE) ? ValueForm.of(certainType()) : form;
     }
 
     /** Whether its values are JSON, or lie within JSON. */

@@ -1,0 +1,141 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions.Dialect;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of expressions whose meaning depends on the dialect. */
+public record DialectBinder(Binding binding, @Nullable Scope scope) {
+    /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
+    private static final String SWITCH = Dialect.POSTGRESQL.name();
+
+    /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
+    Scalar literal(Expression written, AttributeValue value) {
+        Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
+        boolean losesForm = binding.has(Meaning.WHOLE_DIVISION)
+                && unsigned instanceof Expression.NumberLiteral number
+                && value instanceof AttributeValue.NumberValue stored
+                && (number.value().scale() != Math.max(0, stored.value().scale())
+                        || binding.text()
+                                .startsWith(
+                                        ".",
+                                        number.position().offset()
+                                                + number.position().length()
+                                                - 1));
+        return losesForm
+                ? new Scalar.Constant(
+                        value,
+                        null,
+                        ValueForm.decimal(
+                                ((Expression.NumberLiteral) unsigned).value().scale()))
+                : new Scalar.Constant(value);
+    }
+
+    /** A parameter is a whole number unless the program has bound it as a decimal or floating-point one. */
+    Scalar quotient(Scalar dividend, Scalar divisor) {
+        ScalarForms forms = new ScalarTypes(scope).forms();
+        boolean isWhole = binding.has(Meaning.WHOLE_DIVISION)
+                && Stream.of(dividend, divisor)
+                        .allMatch(operand ->
+                                forms.of(operand, binding.parameters()::form).isWhole());
+        return new Scalar.Call(
+                isWhole ? DialectFunction.WHOLE_QUOTIENT : ScalarFunctions.DIVIDE, List.of(dividend, divisor));
+    }
+
+    /** The escape character of a LIKE that names none. A constant pattern without it needs none. */
+    Optional<Scalar> escape(Scalar pattern) {
+        boolean isPlain = pattern instanceof Scalar.Constant constant
+                && constant.value() instanceof AttributeValue.StringValue text
+                && !text.value().contains("\\");
+        return binding.has(Meaning.LIKE_BACKSLASH) && !isPlain
+                ? Optional.of(new Scalar.Constant(AttributeValue.of("\\")))
+                : Optional.empty();
+    }
+
+    /** Prepares a scalar for its conversion to text. */
+    public Scalar text(Scalar value) {
+        if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
+            return value;
+        }
+        ColumnDescription column = new ScalarTypes(scope).describe("", value);
+        SqlType type = column.type();
+        int scale = column.form().type() == SqlType.NUMBER ? column.form().size() : 0;
+        return scale > 0
+                        || type.isTimestamp()
+                        || type == SqlType.TIME
+                        || type == SqlType.DOUBLE
+                        || type == SqlType.BINARY
+                ? new Scalar.Call(
+                        DialectFunction.TEXT,
+                        List.of(
+                                value,
+                                new Scalar.Constant(AttributeValue.of(type.name())),
+                                new Scalar.Constant(AttributeValue.of(scale))))
+                : value;
+    }
+
+    /** Binds a call of {@link #SWITCH}, or returns null for any other. */
+    @Nullable
+    Scalar switched(Expression.FunctionCall call) {
+        return call.name().text().equalsIgnoreCase(SWITCH)
+                        && call.arguments().size() == 1
+                        && call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()))
+                ? new ExpressionBinder(binding.in(Dialect.POSTGRESQL), scope)
+                        .bind(call.arguments().get(0))
+                : null;
+    }
+
+    /** The expression as a table stores it. It names its dialect only if that matters, so that older drivers read all others. */
+    public Expression stored(Expression written) {
+        Position at = written.position();
+        return binding.options().dialect() == Dialect.SQL || meansTheSameInSql(written)
+                ? written
+                : Expression.FunctionCall.of(new Identifier(SWITCH, false, at), List.of(written), at);
+    }
+
+    private boolean meansTheSameInSql(Expression written) {
+        Scalar meant = new ExpressionBinder(binding.fixed(), scope).bind(written);
+        Binding sql = new Binding(
+                binding.text(),
+                binding.catalog(),
+                binding.options().withDialect(Dialect.SQL),
+                new ParameterSlots(),
+                Literals.FIXED);
+        try {
+            return areAlike(meant, new ExpressionBinder(sql, scope).bind(written));
+        } catch (QueryException refused) {
+            return false;
+        }
+    }
+
+    private static boolean areAlike(Scalar left, Scalar right) {
+        if (left instanceof Scalar.Call one && right instanceof Scalar.Call two) {
+            return one.function().symbol().equals(two.function().symbol())
+                    && one.operands().size() == two.operands().size()
+                    && IntStream.range(0, one.operands().size())
+                            .allMatch(place -> areAlike(
+                                    one.operands().get(place), two.operands().get(place)));
+        }
+        return (left instanceof Scalar.Constant one && right instanceof Scalar.Constant two)
+                ? one.value().equals(two.value())
+                : left.equals(right);
+    }
+}

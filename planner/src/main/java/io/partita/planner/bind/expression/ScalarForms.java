@@ -1,0 +1,109 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.RankingFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.expression.WindowFunction;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the {@link ValueForm} of a scalar from those of its operands, by PostgreSQL's rules. */
+public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
+    /** Those whose value is one of the values that they read. */
+    private static final Set<WindowFunction> PICKING = Set.of(
+            AggregateFunction.MIN,
+            AggregateFunction.MAX,
+            AggregateFunction.ANY_VALUE,
+            AggregateFunction.PERCENTILE_DISC,
+            AggregateFunction.MODE,
+            RankingFunction.LAG,
+            RankingFunction.LEAD,
+            RankingFunction.FIRST_VALUE,
+            RankingFunction.LAST_VALUE,
+            RankingFunction.NTH_VALUE);
+
+    public ValueForm of(Scalar scalar) {
+        return of(scalar, slot -> ValueForm.NONE);
+    }
+
+    /** @param parameters the form of the parameter in a slot */
+    ValueForm of(Scalar scalar, IntFunction<ValueForm> parameters) {
+        if (scalar instanceof Scalar.Constant constant) {
+            return constant.form().equals(ValueForm.NONE)
+                            && constant.value() instanceof AttributeValue.NumberValue number
+                    ? ValueForm.of(number.value())
+                    : constant.form();
+        } else if (scalar instanceof Scalar.Argument argument) {
+            return parameters.apply(argument.slot());
+        } else if (scalar instanceof Scalar.Call call) {
+            return of(call, place -> of(call.operands().get(place), parameters), call.function());
+        }
+        ValueForm known = scope == null ? ValueForm.NONE : scope.form(scalar);
+        return known.equals(ValueForm.NONE) ? ValueForm.of(types.of(scalar)) : known;
+    }
+
+    private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
+        if (function == DialectFunction.WHOLE_QUOTIENT) {
+            return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
+        } else if (function instanceof SourceName || function == Coercion.NUMBER) {
+            return operand.apply(0);
+        } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
+            return new ValueForm(SqlType.STRING, number(cast, 2));
+        }
+        return switch (function instanceof ScalarFunctions operator ? operator.name() : function.symbol()) {
+            case "PLUS", "MINUS", "REMAINDER", "BITAND", "BITOR", "BITXOR" ->
+                operand.apply(0).beside(operand.apply(1));
+            case "TIMES" -> operand.apply(0).times(operand.apply(1));
+            case "NEGATE", "NULLIF", "ABS", "BITNOT" -> operand.apply(0);
+            case "ROUND", "TRUNCATE" -> ValueForm.decimal(number(call, 1));
+            case "DATE_PART" -> ValueForm.decimal(0);
+            case "CAST", "TRY_CAST" ->
+                ScalarTypes.castTarget(call) == SqlType.NUMBER
+                        ? ValueForm.decimal(
+                                call.operands().size() > 2
+                                        ? number(call, 3)
+                                        : ValueForm.INTEGER
+                                                .beside(operand.apply(0))
+                                                .size())
+                        : ValueForm.of(ScalarTypes.castTarget(call));
+            case "CASE", "COALESCE", "GREATEST", "LEAST" ->
+                CommonType.resultPlaces(function, call.operands().size()).stream()
+                        .filter(place -> !(call.operands().get(place) instanceof Scalar.Constant constant)
+                                || Truth.isKnown(constant.value()))
+                        .map(operand::apply)
+                        .reduce(ValueForm::beside)
+                        .orElse(ValueForm.NONE);
+            default -> ValueForm.of(types.of(call));
+        };
+    }
+
+    /** The form of an aggregate or a window function, if it says more than the type. */
+    public ValueForm of(WindowFunction function, List<Scalar> operands) {
+        if (function == AggregateFunction.SUM) {
+            ValueForm term = of(operands.get(0));
+            return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());
+        }
+        return PICKING.contains(function) ? of(operands.get(0)) : ValueForm.NONE;
+    }
+
+    /** The constant at a place among the operands, or 0. */
+    private static int number(Scalar.Call call, int place) {
+        return place < call.operands().size()
+                        && call.operands().get(place) instanceof Scalar.Constant constant
+                        && constant.value() instanceof AttributeValue.NumberValue number
+                ? number.value().intValue()
+                : 0;
+    }
+}

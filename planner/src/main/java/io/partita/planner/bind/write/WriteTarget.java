@@ -1,0 +1,91 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.query.ViewQueryBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.bind.view.BoundView;
+import io.partita.planner.bind.view.ViewBinder;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.ColumnDescription;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a write names: a table, or a view of the rows of one table.
+ *
+ * @param scope the names that the statement uses
+ * @param conjuncts the conditions of the view; none for a table
+ */
+record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
+    static WriteTarget of(Binding binding, Identifier name, Optional<Identifier> alias) {
+        if (!binding.has(Meaning.WRITABLE_VIEWS) || !(binding.catalog().named(name) instanceof View view)) {
+            SqlTable table = binding.table(name);
+            return new WriteTarget(table, new TableScope(binding, table, alias.orElse(null)), List.of());
+        }
+        if (!(new ViewBinder(binding, ViewQueryBinder::bind).bind(view, name.position(), List.of())
+                        instanceof BoundView.OfItems items)
+                || items.query().index() != null) {
+            throw view.isNoTable(name.position());
+        }
+        SqlTable table = binding.table(new Identifier(items.query().table().name(), true, name.position()));
+        return new WriteTarget(
+                table, items.scope(binding, alias.orElse(null)), items.query().conjuncts());
+    }
+
+    /**
+     * The columns of the table that the values of an INSERT fill.
+     *
+     * @param values how many each row has at most
+     */
+    List<Identifier> filled(List<Identifier> listed, int values, Position at) {
+        ViewOutputs view = scope.view();
+        Stream<String> all = view == null
+                ? table.definition().columns().stream().map(ColumnDefinition::name)
+                : view.columns().stream().map(ColumnDescription::label);
+        List<Identifier> names = listed.isEmpty()
+                ? all.limit(values).map(name -> new Identifier(name, true, at)).toList()
+                : listed;
+        return view == null ? names : names.stream().map(this::ofTable).toList();
+    }
+
+    private Identifier ofTable(Identifier column) {
+        String attribute =
+                scope.attribute(scope.resolve(new Expression.PathExpression(column, List.of(), column.position())));
+        if (attribute == null) {
+            throw BindingRefusals.invalid(
+                    "the view computes " + column.text() + ", which therefore takes no value; leave it out",
+                    column.position());
+        }
+        return new Identifier(attribute, true, column.position());
+    }
+
+    /** The name under which a query of the target reads an attribute of the table. */
+    String nameOf(String attribute, Position at) {
+        ViewOutputs view = scope.view();
+        if (view == null) {
+            return attribute;
+        }
+        int place = view.scalars().indexOf(new Scalar.Attribute(Path.of(attribute)));
+        if (place < 0) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "with subqueries or other tables, this write needs " + attribute
+                            + ", which the view does not show; write the table " + table.name() + " itself",
+                    at);
+        }
+        return view.columns().get(place).label();
+    }
+}

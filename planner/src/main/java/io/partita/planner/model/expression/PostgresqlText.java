@@ -1,0 +1,82 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.temporal.ChronoField;
+import java.time.temporal.Temporal;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Values as PostgreSQL prints them. */
+public final class PostgresqlText {
+    private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE)
+            .appendLiteral(' ')
+            .append(DateTimeFormatter.ISO_LOCAL_TIME)
+            .optionalStart()
+            .appendOffset("+HH:mm:ss", "+00")
+            .toFormatter(Locale.ROOT);
+
+    /** A floating-point number has an exponent outside of these powers of ten. */
+    private static final int SMALLEST_PLAIN = -4;
+
+    private static final int LARGEST_PLAIN = 14;
+
+    private PostgresqlText() {}
+
+    /** The text of a value in a column of a type, or null if it is the same as in the dialect {@code sql}. */
+    public static @Nullable String of(AttributeValue value, SqlType type, ValueForm form, Supplier<ZoneId> zone) {
+        if (value instanceof AttributeValue.NumberValue number) {
+            return type == SqlType.DOUBLE
+                    ? floating(number.value())
+                    : form.padded(number.value()).toPlainString();
+        } else if (value instanceof AttributeValue.StringValue text) {
+            return type.isTimestamp() || type == SqlType.TIME
+                    ? time(text.value(), type, zone)
+                    : form.padded(text.value());
+        } else if (value instanceof AttributeValue.BinaryValue binary) {
+            return "\\x" + HexFormat.of().formatHex(binary.bytes());
+        }
+        return value instanceof AttributeValue.BooleanValue bool && type == SqlType.BOOLEAN
+                ? (bool.value() ? "t" : "f")
+                : null;
+    }
+
+    private static String floating(BigDecimal exact) {
+        BigDecimal number = BigDecimal.valueOf(exact.doubleValue()).stripTrailingZeros();
+        int exponent = number.precision() - number.scale() - 1;
+        return exponent >= SMALLEST_PLAIN && exponent <= LARGEST_PLAIN
+                ? number.toPlainString()
+                : number.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
+
+    private static String time(String stored, SqlType type, Supplier<ZoneId> zone) {
+        Temporal time;
+        try {
+            time = StoredTimeText.parse(stored);
+        } catch (QueryException noTime) {
+            return stored;
+        }
+        if (time instanceof LocalTime) {
+            return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+        } else if (time instanceof LocalDateTime local) {
+            return TIMESTAMP.format(type == SqlType.TIMESTAMPTZ ? local.atZone(zone.get()) : local);
+        } else if (!time.isSupported(ChronoField.INSTANT_SECONDS)) {
+            return stored;
+        }
+        ZonedDateTime shown = Instant.from(time).atZone(zone.get());
+        return TIMESTAMP.format(type == SqlType.LOCAL_TIMESTAMP ? shown.toLocalDateTime() : shown);
+    }
+}

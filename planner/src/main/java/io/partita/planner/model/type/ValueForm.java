@@ -1,0 +1,76 @@
+package io.partita.planner.model.type;
+
+import java.math.BigDecimal;
+import java.util.List;
+
+/**
+ * What PostgreSQL's types say of a value, and its stored form does not: that a number is a whole one, its scale, or the length of a CHAR(n).
+ *
+ * @param type INTEGER, BIGINT, NUMBER or STRING; ANY if nothing is known
+ * @param size the fewest digits after the point, or characters
+ */
+public record ValueForm(SqlType type, int size) {
+    public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
+    public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
+    public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
+
+    /** No stored number has more digits after its point. */
+    private static final int LARGEST_SCALE = 130;
+
+    public static ValueForm decimal(int scale) {
+        return new ValueForm(SqlType.NUMBER, Math.max(0, Math.min(scale, LARGEST_SCALE)));
+    }
+
+    /** The form that a type has without a declaration. */
+    public static ValueForm of(SqlType type) {
+        return type == SqlType.INTEGER ? INTEGER : type == SqlType.BIGINT ? BIGINT : NONE;
+    }
+
+    /** The form of a declared column. */
+    public static ValueForm of(SqlType type, String declaration) {
+        if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
+            return NONE;
+        }
+        DeclaredType declared = DeclaredType.of(declaration);
+        List<Integer> sizes = declared.arguments();
+        if (type == SqlType.NUMBER) {
+            return sizes.size() > 1 ? decimal(sizes.get(1)) : NONE;
+        }
+        return sizes.isEmpty() || declared.name().contains(" ") ? NONE : new ValueForm(SqlType.STRING, sizes.get(0));
+    }
+
+    /** The form of a number as it is written. */
+    public static ValueForm of(BigDecimal number) {
+        int bits = number.scale() > 0 ? Long.SIZE : number.toBigInteger().bitLength();
+        return bits < Integer.SIZE ? INTEGER : bits < Long.SIZE ? BIGINT : decimal(number.scale());
+    }
+
+    public boolean isWhole() {
+        return type == SqlType.INTEGER || type == SqlType.BIGINT;
+    }
+
+    /** The form of a sum of this and another, or of a choice between them. */
+    public ValueForm beside(ValueForm other) {
+        if (equals(other)) {
+            return this;
+        } else if (isWhole() && other.isWhole()) {
+            return BIGINT;
+        }
+        return type == SqlType.STRING || other.type == SqlType.STRING ? NONE : decimal(Math.max(size, other.size));
+    }
+
+    public ValueForm times(ValueForm other) {
+        return isWhole() && other.isWhole() ? beside(other) : decimal(size + other.size);
+    }
+
+    /** The number with at least the digits of this form. It is never rounded. */
+    public BigDecimal padded(BigDecimal number) {
+        return type == SqlType.NUMBER && number.scale() < size ? number.setScale(size) : number;
+    }
+
+    public String padded(String text) {
+        return type == SqlType.STRING
+                ? text + " ".repeat(Math.max(0, size - text.codePointCount(0, text.length())))
+                : text;
+    }
+}
