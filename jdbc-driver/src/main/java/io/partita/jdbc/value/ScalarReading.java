@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.item.Numbers;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.type.ValueJson;
@@ -45,18 +46,24 @@ public final class ScalarReading {
      * @throws SQLException 22003 if the number has a fraction or is out of bounds, 22018 if the text is no number
      */
     public static long integer(AttributeValue value, long min, long max, String type) throws SQLException {
-        BigDecimal decimal = decimal(value);
-        long integer;
-        try {
-            // Digits before the conversion, because 1E+125 would be written out first.
-            integer = decimal.precision() - decimal.scale() > 19 ? outOfRange() : decimal.longValueExact();
-        } catch (ArithmeticException unfit) {
-            throw unfit(value, type);
-        }
+        long integer =
+                value instanceof NumberValue number && number.value().scale() == 0 && Numbers.isShort(number.value())
+                        ? number.value().longValue()
+                        : exactLong(value, type);
         if (integer < min || integer > max) {
             throw unfit(value, type);
         }
         return integer;
+    }
+
+    private static long exactLong(AttributeValue value, String type) throws SQLException {
+        BigDecimal decimal = decimal(value);
+        try {
+            // Digits before the conversion, because 1E+125 would be written out first.
+            return decimal.precision() - decimal.scale() > 19 ? outOfRange() : decimal.longValueExact();
+        } catch (ArithmeticException unfit) {
+            throw unfit(value, type);
+        }
     }
 
     private static long outOfRange() {

@@ -48,7 +48,7 @@ final class MergedRanges implements Cursor<Item> {
     private final Set<RangeSource> sources = new LinkedHashSet<>();
 
     /** The attribute of the timestamp, or null. */
-    private final @Nullable String timestamp;
+    private final @Nullable AttributeReader timestamp;
 
     /** A packed timestamp has one spelling, so those of one kind are in order. */
     private final boolean isPacked;
@@ -82,7 +82,8 @@ final class MergedRanges implements Cursor<Item> {
         this.reader = reader;
         this.firstPage = firstPage;
         this.arguments = context.arguments();
-        this.timestamp = order.hasTimestamp() ? timestampOf(path).part().column() : null;
+        String column = order.hasTimestamp() ? timestampOf(path).part().column() : null;
+        this.timestamp = column == null ? null : new AttributeReader(column);
         this.isPacked = order.hasTimestamp() && timestampOf(path).isPacked();
         this.memory =
                 new MemoryBound(context.execution(), "to merge ranges", "sort them instead, with the hint NO_INDEX");
@@ -161,7 +162,7 @@ final class MergedRanges implements Cursor<Item> {
 
     /** The stored timestamp, or null if the order or the item has none. */
     private @Nullable String text(Item item) {
-        return timestamp != null && item.get(timestamp) instanceof StringValue time ? time.value() : null;
+        return timestamp != null && timestamp.of(item) instanceof StringValue time ? time.value() : null;
     }
 
     @Override

@@ -76,10 +76,12 @@ final class RangeReader {
         }
         Scalar remainder = read.access().remainder();
         TimeWindow window = remainder == null || read.work() != null ? null : TimeWindow.of(remainder);
-        return window == null
-                ? read.qualified(items)
-                : new QualifiedCursor<>(
-                        items, item -> window.surrounds(item, read.arguments()) || read.isTrue(remainder, item));
+        if (window == null) {
+            return read.qualified(items);
+        }
+        AttributeReader time = new AttributeReader(window.attribute());
+        return new QualifiedCursor<>(
+                items, item -> window.surrounds(time.of(item), read.arguments()) || read.isTrue(remainder, item));
     }
 
     private Cursor<Item> entries() {

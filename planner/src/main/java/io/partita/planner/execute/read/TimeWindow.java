@@ -1,7 +1,7 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
@@ -57,9 +57,9 @@ record TimeWindow(
         return new TimeWindow(attribute, type, isLower ? time.value() : low, isLower ? high : time.value());
     }
 
-    /** Whether the time of an item lies strictly between the bounds. */
-    boolean surrounds(Item item, Arguments arguments) {
-        return item.get(attribute) instanceof StringValue stored
+    /** Whether a value of the attribute lies strictly between the bounds. */
+    boolean surrounds(@Nullable AttributeValue value, Arguments arguments) {
+        return value instanceof StringValue stored
                 && TimeValues.comparable(stored, type, arguments) instanceof StringValue time
                 && time.value().compareTo(low) > 0
                 && (high == null || time.value().compareTo(high) < 0);

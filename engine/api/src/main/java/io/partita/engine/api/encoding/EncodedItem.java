@@ -80,16 +80,7 @@ final class EncodedItem implements Item {
     @Override
     public ShapedItem select(ItemShape wanted) {
         @Nullable AttributeValue[] found = new AttributeValue[wanted.size()];
-        ItemDirectory entries = entries();
-        // Most queries name the columns in the order of their table, which spares a search of the shape.
-        int leading = entries.readLeading(wanted, found);
-        for (int missing = found.length - leading; missing > 0 && entries.nextLike(wanted); ) {
-            int place = entries.placeIn(wanted);
-            if (place >= 0) {
-                found[place] = entries.value();
-                missing--;
-            }
-        }
+        entries().select(wanted, found);
         return new ShapedItem(wanted, found);
     }
 

@@ -38,40 +38,41 @@ final class ItemDirectory {
         }
     }
 
-    /** Begins the walk, and decodes values as long as their names are the first ones of a shape. Returns how many there were. */
-    int readLeading(ItemShape shape, @Nullable AttributeValue[] values) {
+    /** Walks from the beginning, and decodes the values that a shape names into their places. */
+    void select(ItemShape shape, @Nullable AttributeValue[] values) {
         byte[] item = bytes;
         int at = position;
         int valueAt = value;
-        int place = 0;
-        for (; place < values.length && at < end; place++) {
-            int after = at + 1 + item[at];
-            if (after <= at || after >= end || !shape.hasAt(place, item, at + 1, item[at])) {
-                break;
-            }
-            int length = item[after++];
+        for (int missing = values.length; missing > 0 && at < end; ) {
+            int nameAt = at + 1;
+            int nameBytes = item[at];
+            int after = nameAt + nameBytes;
+            int length = nameBytes >= 0 && after < end ? item[after++] : Integer.MAX_VALUE;
             if (length < 0 && after < end) {
                 length = (length & 0x7f) | item[after++] << 7;
             }
-            // Longer values, and damage, are left to next().
             if (length < 0 || length > item.length - valueAt) {
-                break;
+                // Long names, long values and damage are left to next().
+                position = at;
+                value = valueAt;
+                valueLength = 0;
+                next();
+                nameAt = name;
+                nameBytes = nameLength;
+                length = valueLength;
+                after = position;
             }
-            values[place] = ValueEncoding.readWhole(item, valueAt, length);
+            int place = shape.placeOf(item, nameAt, nameBytes);
+            if (place >= 0) {
+                values[place] = ValueEncoding.readWhole(item, valueAt, length);
+                missing--;
+            }
             valueAt += length;
             at = after;
         }
-        position = at;
-        value = valueAt;
-        return place;
     }
 
-    /** Steps to the next attribute whose name may be one of a shape; false if there is none. */
-    boolean nextLike(ItemShape shape) {
-        return nextLike(shape.lengths(), shape.endings());
-    }
-
-    /** The same for one name, which is at least as long in UTF-8 as it is as text. */
+    /** Steps to the next attribute that may have a name, which is at least as long in UTF-8 as it is as text; false if there is none. */
     boolean nextLike(String expected) {
         int length = expected.length();
         char last = length == 0 ? 0 : expected.charAt(length - 1);
@@ -133,11 +134,6 @@ final class ItemDirectory {
 
     boolean hasName(ItemShape shape, int place) {
         return shape.hasAt(place, bytes, name, nameLength);
-    }
-
-    /** The place of the name in a shape, or -1. */
-    int placeIn(ItemShape shape) {
-        return shape.placeOf(bytes, name, nameLength);
     }
 
     int nameHash() {

@@ -1,6 +1,8 @@
 package io.partita.engine.partitions.keyspace;
 
 import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -41,12 +43,15 @@ public final class Keyspace {
     private final int id;
     private final KeySchema key;
     private final List<KeyAttribute> attributes;
+    private final Projection keyProjection;
 
     private Keyspace(Space space, int id, KeySchema key, List<KeyAttribute> attributes) {
         this.space = space;
         this.id = id;
         this.key = key;
         this.attributes = List.copyOf(attributes);
+        this.keyProjection = Projection.of(
+                attributes.stream().map(attribute -> Path.of(attribute.name())).toList());
     }
 
     /**
@@ -240,6 +245,10 @@ public final class Keyspace {
 
     /** The attributes of an entry that make up its key, as a page returns them to say where it ended. */
     public Item keyAttributes(Item entry) {
+        Item present = keyProjection.apply(entry);
+        if (present.attributes().size() == attributes.size()) {
+            return present;
+        }
         Map<String, AttributeValue> values = new LinkedHashMap<>();
         for (KeyAttribute attribute : attributes) {
             AttributeValue value = key.valueOf(attribute, entry);
