@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.error.StoreException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -34,11 +37,12 @@ public abstract class ConsistentReadsContract {
         try (OrderedStore store = newStore()) {
             commitNumber(store, keys, 0);
             AtomicBoolean done = new AtomicBoolean();
-            ExecutorService threads = Executors.newFixedThreadPool(3);
+            ExecutorService threads = Executors.newFixedThreadPool(4);
             try {
                 List<Future<Integer>> readers = List.of(
                         threads.submit(() -> readByKey(store, keys, done)),
                         threads.submit(() -> readTogether(store, keys, done)),
+                        threads.submit(() -> readStates(store, keys, done)),
                         threads.submit(() -> readRanges(store, done)));
                 for (int number = 1; number <= manyCommits(); number++) {
                     commitNumber(store, keys, number);
@@ -77,6 +81,85 @@ public abstract class ConsistentReadsContract {
             left = store.freeze();
         }
         left.close();
+    }
+
+    @Test
+    void statesOfOneMomentEndSeparately() {
+        List<byte[]> keys = List.of(bytes("key"));
+        try (OrderedStore store = newStore()) {
+            commitNumber(store, keys, 1);
+            OrderedStore.State first = store.freeze();
+            OrderedStore.State second = store.freeze();
+            first.close();
+            first.close();
+            commitNumber(store, keys, 2);
+
+            assertThatThrownBy(() -> first.multiGet(keys)).isInstanceOf(StoreException.class);
+            assertThat(number(second.get(keys.get(0)))).isOne();
+            assertThat(number(store.freeze().get(keys.get(0)))).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void rangesThatAreSoughtTogetherHaveTheirOwnEntries() {
+        Random random = new Random(1);
+        try (OrderedStore store = newStore()) {
+            for (int round = 0; round < 60; round++) {
+                byte[][] from = new byte[1 + round % 8][];
+                byte[][] to = new byte[from.length][];
+                for (int i = 0; i < from.length; i++) {
+                    int first = random.nextInt(9_000);
+                    from[i] = longKey(first);
+                    to[i] = longKey(first + random.nextInt(600) - 50);
+                }
+                boolean descending = random.nextBoolean();
+                try (OrderedStore.State state = store.freeze()) {
+                    OrderedStore.Entries[] walks = state.lazyRanges(from, to, descending);
+                    for (int i = 0; i < walks.length; i++) {
+                        List<String> expected = keysOf(state.range(from[i], to[i], false));
+                        if (descending) {
+                            Collections.reverse(expected);
+                        }
+                        assertThat(keysOf(walks[i])).isEqualTo(expected);
+                    }
+                }
+                WriteBatch batch = new WriteBatch();
+                random.ints(5L * round, 0, 9_000).forEach(number -> batch.put(longKey(number), bytes("")));
+                batch.deleteRange(longKey(1_000 + 100 * round), longKey(1_300 + 100 * round));
+                store.commitLazily(batch);
+            }
+        }
+    }
+
+    private static byte[] longKey(int number) {
+        return bytes("a common beginning " + number);
+    }
+
+    private static List<String> keysOf(OrderedStore.Entries entries) {
+        List<String> keys = new ArrayList<>();
+        try (entries) {
+            while (entries.next()) {
+                keys.add(new String(entries.key(), StandardCharsets.UTF_8));
+            }
+        }
+        return keys;
+    }
+
+    /** A state is no older than a read before it, and has one number for all keys. */
+    private static int readStates(OrderedStore store, List<byte[]> keys, AtomicBoolean done) {
+        int last = 0;
+        for (boolean more = true; more; ) {
+            more = !done.get();
+            int before = number(store.get(keys.get(0)));
+            try (OrderedStore.State state = store.freeze()) {
+                int frozen = number(state.get(keys.get(1)));
+                assertThat(frozen).isGreaterThanOrEqualTo(before);
+                assertThat(state.multiGet(keys)).allMatch(value -> number(value) == frozen);
+                assertThat(keys).allMatch(key -> number(state.get(key)) == frozen);
+                last = frozen;
+            }
+        }
+        return last;
     }
 
     private static void commitNumber(OrderedStore store, List<byte[]> keys, int number) {

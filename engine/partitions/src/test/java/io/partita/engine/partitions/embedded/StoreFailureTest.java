@@ -16,6 +16,7 @@ import io.partita.engine.api.request.BatchWriteResponse;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
@@ -42,6 +43,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +167,26 @@ final class StoreFailureTest {
             assertThat(indexed(store)).isEmpty();
             ordered.failWith(null);
             assertThat(indexed(store)).containsExactly(item(1));
+        }
+    }
+
+    @Test
+    void onlyAQueryThatHasToUpdateItsIndexFreezesAState() {
+        try (ItemStore store = openIdle(EmbeddedOptions.DEFAULT)) {
+            createTable(store, GLOBAL);
+            put(store, 1);
+            QueryRequest query = new QueryRequest(
+                    "table",
+                    "global",
+                    KeyCondition.of(Samples.value("g")),
+                    true,
+                    ReadOptions.DEFAULT.in(Snapshot.OF_REQUEST));
+            assertThat(store.query(query).items()).containsExactly(item(1));
+
+            AtomicBoolean isFrozen = new AtomicBoolean();
+            ordered.afterNextFreeze(() -> isFrozen.set(true));
+            assertThat(store.query(query).items()).containsExactly(item(1));
+            assertThat(isFrozen).isFalse();
         }
     }
 
