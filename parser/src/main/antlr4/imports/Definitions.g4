@@ -5,13 +5,14 @@
 parser grammar Definitions;
 
 create
-    : CREATE (createTable | createIndex | createView | createSequence)
+    : CREATE (createTable | createIndex | createView | createSequence | createType)
     ;
 
 drop
     : DROP TABLE ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier)? dependents?
     | DROP (VIEW | SEQUENCE) ifExists? identifier ifExists? dependents?
+    | DROP (TYPE | DOMAIN) ifExists? identifier (COMMA identifier)* dependents?
     | DROP BACKUP ifExists? STRING
     ;
 
@@ -24,6 +25,7 @@ alter
     : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
     | ALTER SEQUENCE ifExists? identifier (numbering | RENAME TO identifier)
     | ALTER (INDEX | VIEW) ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
+    | ALTER (TYPE | DOMAIN) identifier (RENAME TO identifier | labelChange)
     | RENAME TABLE identifier TO identifier
     ;
 
@@ -56,6 +58,15 @@ tableElement
     : tableConstraint
     | indexDeclaration
     | columnDeclaration
+    | likeTable
+    ;
+
+likeTable
+    : LIKE identifier likeOption*
+    ;
+
+likeOption
+    : (INCLUDING | EXCLUDING) (ALL | identifier)
     ;
 
 withOptions
@@ -91,14 +102,14 @@ columnType
 columnConstraint
     : (CONSTRAINT identifier)? (
         keyRole
-        | UNIQUE KEY? constraintState*
+        | UNIQUE KEY? uniqueNulls? constraintState*
         | references
         | check
         | NOT? NULL
         | DEFAULT arithmetic
         | identity
     )
-    | (GENERATED ALWAYS)? AS computed=parenthesized identifier?
+    | (GENERATED ALWAYS)? AS computed=parenthesized storage=IDENTIFIER?
     | COMMENT_WORD STRING
     | ON UPDATE operand
     | collation
@@ -122,7 +133,7 @@ identity
 tableConstraint
     : (CONSTRAINT ifNotExists? name=identifier?)? (
         PRIMARY KEY indexMethod? indexColumns indexMethod? constraintState*
-        | UNIQUE (KEY | INDEX)? index=identifier? indexMethod? indexColumns indexMethod? constraintState*
+        | UNIQUE uniqueNulls? (KEY | INDEX)? index=identifier? indexMethod? indexColumns indexMethod? constraintState*
         | FOREIGN KEY index=identifier? columnNames references
         | check
     )
@@ -145,8 +156,16 @@ referentialAction
 
 constraintState
     : NOT? (DEFERRABLE | ENFORCED)
-    | INITIALLY identifier
+    | INITIALLY (DEFERRED | IMMEDIATE)
     | NOT VALID
+    ;
+
+uniqueNulls
+    : NULLS NOT? DISTINCT
+    ;
+
+setConstraints
+    : SET_CONSTRAINTS CONSTRAINTS (ALL | identifier (COMMA identifier)*) (DEFERRED | IMMEDIATE)
     ;
 
 // ---- indexes ----
@@ -160,7 +179,7 @@ indexDeclaration
     ;
 
 indexBody
-    : indexMethod? indexColumns indexMethod? projection? withOptions?
+    : indexMethod? indexColumns indexMethod? projection? uniqueNulls? withOptions?
     ;
 
 indexMethod
@@ -185,15 +204,18 @@ projection
 
 alteration
     : (ADD | DROP) REPLICA STRING
+    | ADD (CONSTRAINT named=identifier)? (UNIQUE | PRIMARY KEY) USING INDEX adopted=identifier
     | ADD tableConstraint
     | ADD indexDeclaration
     | ADD COLUMN? ifNotExists? (columnDeclaration place? | LPAREN columnDeclaration (COMMA columnDeclaration)* RPAREN)
     | ALTER INDEX identifier SET LPAREN option (COMMA option)* RPAREN
+    | ALTER CONSTRAINT identifier constraintState+
     | ALTER COLUMN? identifier columnChange
     | (MODIFY COLUMN? | CHANGE COLUMN? identifier) columnDeclaration place?
     | DROP (INDEX | KEY) ifExists? identifier
     | DROP (PRIMARY KEY | (CONSTRAINT | FOREIGN KEY | CHECK) ifExists? identifier) dependents?
-    | DROP COLUMN? ifExists? identifier dependents?
+    | DROP COLUMN? ifExists? (identifier (COMMA identifier)* | columnNames) dependents?
+    | (DISABLE | ENABLE) TRIGGER ALL
     | VALIDATE CONSTRAINT identifier
     | SET (LPAREN option (COMMA option)* RPAREN | option (COMMA option)*)
     | RENAME TO identifier
@@ -207,7 +229,7 @@ columnChange
     | (SET | DROP) NOT NULL
     | SET NULL
     | ADD identity
-    | DROP IDENTITY ifExists?
+    | DROP (IDENTITY | EXPRESSION) ifExists?
     | RESTART WITH? signedInteger
     | RENAME TO identifier
     | (SET DATA)? TYPE columnType collation? (USING expression)?
@@ -217,6 +239,18 @@ columnChange
 place
     : FIRST
     | AFTER identifier
+    ;
+
+// ---- enums and domains ----
+
+createType
+    : TYPE identifier AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
+    | DOMAIN identifier AS? columnType columnConstraint*
+    ;
+
+labelChange
+    : ADD VALUE ifNotExists? STRING ((BEFORE | AFTER) STRING)?
+    | RENAME VALUE STRING TO STRING
     ;
 
 // ---- views and sequences ----

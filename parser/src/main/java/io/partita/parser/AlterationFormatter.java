@@ -41,6 +41,10 @@ final class AlterationFormatter {
                                 .name(rename.column())
                                 .add(" TO ")
                                 .name(rename.name()))
+                .on(
+                        Alteration.DropExpression.class,
+                        (f, drop) ->
+                                f.alter(drop.column()).add(" DROP EXPRESSION").addIf(drop.ifExists(), " IF EXISTS"))
                 .on(Alteration.ChangeType.class, AlterationFormatter::changeType)
                 .on(Alteration.SetDefault.class, (f, set) -> {
                     f.alter(set.column()).add(set.value().isPresent() ? " SET" : " DROP DEFAULT");
@@ -85,6 +89,22 @@ final class AlterationFormatter {
                 .on(
                         Alteration.ValidateConstraint.class,
                         (f, validate) -> f.sql.add("VALIDATE CONSTRAINT ").name(validate.constraint()))
+                .on(Alteration.AdoptIndex.class, (f, adopt) -> {
+                    f.sql.add("ADD");
+                    adopt.name().ifPresent(name -> f.sql.add(" CONSTRAINT ").name(name));
+                    f.sql.add(adopt.isPrimary() ? " PRIMARY KEY" : " UNIQUE")
+                            .add(" USING INDEX ")
+                            .name(adopt.index());
+                })
+                .on(
+                        Alteration.SetTiming.class,
+                        (f, set) -> f.sql.add("ALTER CONSTRAINT ")
+                                .name(set.constraint())
+                                .add(" " + set.timing().words()))
+                .on(
+                        Alteration.SwitchTriggers.class,
+                        (f, change) -> f.sql.add(change.enables() ? "ENABLE" : "DISABLE")
+                                .add(" TRIGGER ALL"))
                 .on(Alteration.AddIndex.class, (f, add) -> {
                     f.sql.add("ADD ");
                     f.definitions.index(add.index());

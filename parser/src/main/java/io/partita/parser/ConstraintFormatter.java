@@ -20,7 +20,9 @@ final class ConstraintFormatter {
         if (clause.rule() instanceof ConstraintClause.Primary primary) {
             sql.add("PRIMARY KEY").columns(isOfTable ? primary.columns() : List.of());
         } else if (clause.rule() instanceof ConstraintClause.Unique unique) {
-            sql.add("UNIQUE").columns(isOfTable ? unique.columns() : List.of());
+            sql.add("UNIQUE")
+                    .addIf(unique.nullsAreEqual(), " NULLS NOT DISTINCT")
+                    .columns(isOfTable ? unique.columns() : List.of());
         } else if (clause.rule() instanceof ConstraintClause.Check check) {
             sql.add("CHECK (");
             formatters.expressions().expression(check.condition());
@@ -28,6 +30,9 @@ final class ConstraintFormatter {
         } else {
             references((ConstraintClause.References) clause.rule(), isOfTable);
         }
+        sql.addIf(
+                clause.timing() != ConstraintClause.Timing.NOT_DEFERRABLE,
+                " " + clause.timing().words());
         sql.addIf(!clause.isEnforced(), " NOT ENFORCED").addIf(!clause.checksRows(), " NOT VALID");
     }
 
@@ -38,6 +43,7 @@ final class ConstraintFormatter {
         sql.add("REFERENCES ")
                 .name(rule.table())
                 .columns(rule.referenced())
+                .addIf(rule.matchesFull(), " MATCH FULL")
                 .addIf(
                         rule.onDelete() != ConstraintClause.Action.NO_ACTION,
                         " ON DELETE " + rule.onDelete().words())

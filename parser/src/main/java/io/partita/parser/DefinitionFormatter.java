@@ -36,7 +36,19 @@ final class DefinitionFormatter {
                 .name(table.table())
                 .add(" (");
         int start = sql.length();
-        sql.list(table.columns(), this::column);
+        for (int place = 0; place <= table.columns().size(); place++) {
+            for (Statement.LikeTable like : table.likes()) {
+                if (like.place() == place) {
+                    separate(start);
+                    sql.add("LIKE ").name(like.table());
+                    like.included().stream().sorted().forEach(part -> sql.add(" INCLUDING " + part));
+                }
+            }
+            if (place < table.columns().size()) {
+                separate(start);
+                column(table.columns().get(place));
+            }
+        }
         for (ConstraintClause constraint : table.constraints()) {
             separate(start);
             new ConstraintFormatter(formatters).constraint(constraint, true, false);
@@ -72,6 +84,11 @@ final class DefinitionFormatter {
         sql.addIf(column.notNull(), " NOT NULL");
         column.defaultValue().ifPresent(this::defaultValue);
         column.identity().ifPresent(this::identity);
+        column.generated().ifPresent(value -> {
+            sql.add(" GENERATED ALWAYS AS (");
+            formatters.expressions().expression(value);
+            sql.add(") STORED");
+        });
         sql.addIf(column.stampsUpdates(), " ON UPDATE CURRENT_TIMESTAMP");
         column.comment().ifPresent(text -> sql.add(" COMMENT ").string(text));
         column.collations().forEach(collation -> sql.add(" " + collation.text()));
@@ -131,8 +148,10 @@ final class DefinitionFormatter {
     }
 
     private void body(IndexDeclaration index) {
+        index.method().ifPresent(method -> sql.add(" USING " + method));
         sql.add(" (").list(index.columns(), this::indexColumn).add(")");
         index.projection().ifPresent(this::projection);
+        sql.addIf(index.nullsAreEqual(), " NULLS NOT DISTINCT");
         with(index.options());
         index.where().ifPresent(where -> {
             sql.add(" WHERE ");

@@ -74,6 +74,9 @@ final class SqlText {
 
     /** The arguments stand before WITH TIME ZONE, and otherwise at the end. */
     SqlText type(TypeName type) {
+        if (type.element().isPresent()) {
+            return type(type.element().get()).add("[]");
+        }
         String name = type.name();
         int zone = name.indexOf(TIME_ZONE);
         int end = zone < 0 ? name.length() : zone;

@@ -38,7 +38,7 @@ import java.util.Optional;
 /** Statements: which one it is, and the ones that are made of words and names alone. */
 final class StatementDispatch {
     private static final Dispatch<StatementDispatch, Statement> CASES =
-            session(definitions(data(Dispatch.over(Statement.class)))).complete();
+            session(definitions(types(data(Dispatch.over(Statement.class))))).complete();
 
     private final Formatters formatters;
     private final SqlText sql;
@@ -141,6 +141,47 @@ final class StatementDispatch {
                                 .name(drop.view()));
     }
 
+    private static Dispatch<StatementDispatch, Statement> types(Dispatch<StatementDispatch, Statement> cases) {
+        return cases.on(
+                        Statement.CreateEnum.class,
+                        (f, create) -> f.sql.add("CREATE TYPE ")
+                                .name(create.type())
+                                .add(" AS ENUM (")
+                                .list(create.labels(), label -> f.sql.string(label.value()))
+                                .add(")"))
+                .on(Statement.CreateDomain.class, (f, create) -> {
+                    f.sql.add("CREATE DOMAIN ");
+                    f.formatters.definitions().column(create.declaration());
+                })
+                .on(Statement.AddLabel.class, (f, add) -> {
+                    f.sql.add("ALTER TYPE ")
+                            .name(add.type())
+                            .add(" ADD VALUE ")
+                            .addIf(add.ifNotExists(), "IF NOT EXISTS ")
+                            .string(add.label().value());
+                    add.neighbour()
+                            .ifPresent(other -> f.sql.add(add.isBefore() ? " BEFORE " : " AFTER ")
+                                    .string(other.value()));
+                })
+                .on(
+                        Statement.RenameLabel.class,
+                        (f, rename) -> f.sql.add("ALTER TYPE ")
+                                .name(rename.type())
+                                .add(" RENAME VALUE ")
+                                .string(rename.label().value())
+                                .add(" TO ")
+                                .string(rename.newLabel().value()))
+                .on(
+                        Statement.RenameType.class,
+                        (f, rename) -> f.formatters.definitions().rename("TYPE", false, rename.type(), rename.name()))
+                .on(
+                        Statement.DropType.class,
+                        (f, drop) -> f.sql.add("DROP TYPE ")
+                                .addIf(drop.ifExists(), "IF EXISTS ")
+                                .list(drop.types(), f.sql::name)
+                                .addIf(drop.cascades(), " CASCADE"));
+    }
+
     private static Dispatch<StatementDispatch, Statement> session(Dispatch<StatementDispatch, Statement> cases) {
         return cases.on(ShowTables.class, StatementDispatch::showTables)
                 .on(ShowFunctions.class, StatementDispatch::showFunctions)
@@ -177,6 +218,12 @@ final class StatementDispatch {
                                 + set.readOnly()
                                         .map(only -> only ? " READ ONLY" : " READ WRITE")
                                         .orElse("")))
+                .on(
+                        Statement.SetConstraints.class,
+                        (f, set) -> f.sql.add("SET CONSTRAINTS ")
+                                .addIf(set.names().isEmpty(), "ALL")
+                                .list(set.names(), f.sql::name)
+                                .add(set.defers() ? " DEFERRED" : " IMMEDIATE"))
                 .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
                 .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))
                 .on(Savepoint.class, (f, savepoint) -> f.sql.add("SAVEPOINT ").name(savepoint.name()))

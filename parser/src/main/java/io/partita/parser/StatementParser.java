@@ -41,7 +41,7 @@ public final class StatementParser {
         try {
             return StatementReader.read(text, MAX_DEPTH, isSql);
         } catch (SyntaxFailure e) {
-            throw new SyntaxException(e.getMessage(), e.position());
+            throw new SyntaxException(e.getMessage(), e.position(), e.isUnsupported());
         }
     }
 

@@ -76,6 +76,7 @@ import io.partita.parser.syntax.Statement.Update;
 import io.partita.parser.syntax.Statement.UpdateClause;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Statements of every kind from a seed. */
@@ -324,12 +325,17 @@ final class RandomStatements {
             case 12 ->
                 dice.chance(50)
                         ? new Statement.Empty(NONE)
-                        : new Statement.WithoutEffect("SET client_encoding = 'UTF8'", NONE);
+                        : new Statement.WithoutEffect("SET client_encoding = 'UTF8'", Optional.empty(), NONE);
             case 0, 1 ->
                 new CreateTable(
                         dice.chance(30),
                         dice.name(),
                         dice.list(1, 4, this::column),
+                        dice.list(
+                                0,
+                                1,
+                                () -> new Statement.LikeTable(
+                                        dice.name(), Set.of(dice.pick(Statement.LikePart.values())), 1, NONE)),
                         dice.list(0, 3, this::constraint),
                         dice.list(0, 2, this::index),
                         List.of(),
@@ -381,6 +387,7 @@ final class RandomStatements {
                                 dice.chance(50) ? Statement.Generation.ALWAYS : Statement.Generation.BY_DEFAULT,
                                 numbering(),
                                 NONE)),
+                dice.maybe(10, () -> new Expression.Not(expressions.expression(2), NONE)),
                 List.of(),
                 Optional.empty(),
                 false,
@@ -406,25 +413,34 @@ final class RandomStatements {
         List<Identifier> columns = dice.list(1, 3, dice::name);
         ConstraintClause.Rule rule = switch (dice.number(4)) {
             case 0 -> new ConstraintClause.Primary(columns);
-            case 1 -> new ConstraintClause.Unique(columns);
+            case 1 -> new ConstraintClause.Unique(columns, dice.chance(20));
             case 2 -> new ConstraintClause.Check(new Expression.Not(expressions.expression(2), NONE));
             default ->
                 new ConstraintClause.References(
                         columns,
                         dice.name(),
                         dice.list(0, 2, dice::name),
+                        columns.size() > 1 && dice.chance(20),
                         dice.pick(ConstraintClause.Action.values()),
                         dice.pick(ConstraintClause.Action.values()));
         };
-        return new ConstraintClause(dice.maybe(50, dice::name), rule, dice.chance(80), true, NONE);
+        return new ConstraintClause(
+                dice.maybe(50, dice::name),
+                rule,
+                dice.chance(80),
+                true,
+                dice.pick(ConstraintClause.Timing.values()),
+                NONE);
     }
 
     private IndexDeclaration index() {
         return new IndexDeclaration(
                 dice.pick(IndexKind.values()),
                 Optional.of(dice.name()),
+                dice.maybe(10, () -> dice.pick(Statement.IndexMethod.values())),
                 dice.list(1, 4, this::indexColumn),
                 dice.maybe(60, this::projection),
+                dice.chance(10),
                 dice.list(0, 2, this::option),
                 Optional.empty(),
                 NONE);

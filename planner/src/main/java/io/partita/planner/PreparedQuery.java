@@ -67,6 +67,23 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compile() {
+        try {
+            return compileOnce();
+        } catch (QueryException failure) {
+            if (!mayBeNewLabel(failure)) {
+                throw failure;
+            }
+            return compileOnce();
+        }
+    }
+
+    /** Whether the failure is of a label that another client may just have added. The catalog knows of that afterwards. */
+    private boolean mayBeNewLabel(QueryException failure) {
+        return failure.code() == QueryErrorCode.INVALID_LABEL
+                && engine.catalog().refreshTypes();
+    }
+
+    private CompiledStatement compileOnce() {
         CompiledStatement statement = engine.compiler().compile(text, times, maxRows, options);
         return !returned.isEmpty() && statement.plan() instanceof Plan.Writing writing
                 ? new CompiledStatement(
@@ -174,7 +191,9 @@ public final class PreparedQuery {
             } catch (QueryException failure) {
                 if (OutdatedPlans.isRefusal(failure)) {
                     contention = beforeNextPlan(contention, failure, execution);
-                } else if (isFirst && isOutdated(failure) && execution.tally().requests() == requests) {
+                } else if (isFirst
+                        && (isOutdated(failure) || mayBeNewLabel(failure))
+                        && execution.tally().requests() == requests) {
                     engine.catalog().invalidateAll();
                 } else {
                     throw failure;
@@ -320,7 +339,8 @@ public final class PreparedQuery {
     }
 
     private static boolean isOutdated(BatchResult result) {
-        return result instanceof BatchResult.Failed failed && isOutdated(failed.failure());
+        return result instanceof BatchResult.Failed failed
+                && (isOutdated(failed.failure()) || failed.failure().code() == QueryErrorCode.INVALID_LABEL);
     }
 
     private static void requireAll(CompiledStatement statement, List<@Nullable AttributeValue> parameters) {

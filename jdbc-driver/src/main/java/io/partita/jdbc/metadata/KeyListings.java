@@ -183,7 +183,11 @@ public final class KeyListings {
                 rule(key.deleteAction()),
                 key.name(),
                 target,
-                DatabaseMetaData.importedKeyNotDeferrable
+                key.isInitiallyDeferred()
+                        ? DatabaseMetaData.importedKeyInitiallyDeferred
+                        : key.isDeferrable()
+                                ? DatabaseMetaData.importedKeyInitiallyImmediate
+                                : DatabaseMetaData.importedKeyNotDeferrable
             });
         }
     }

@@ -31,6 +31,7 @@ statement
     | describe
     | begin
     | setTransaction
+    | setConstraints
     | commit
     | rollback
     | savepoint
@@ -587,6 +588,7 @@ typeName
 
 typeWord
     : IDENTIFIER
+    | QUOTED_NAME
     | plainWord
     | constructWord
     ;
@@ -708,6 +710,7 @@ plainWord
     | INITIALLY | LARGE | MATCH | MATCHED | MAXVALUE | MEMORY | MERGE | MINVALUE | MODIFY | NAME | NOCACHE
     | NOCYCLE | OBJECT | OVERRIDING | OWNED | REFERENCES | ROW_FORMAT | SYSTEM | TABLESPACE | TYPE | UNLOGGED
     | UNSIGNED | VALID | VALIDATE
+    | BEFORE | DEFERRED | DISABLE | DOMAIN | ENABLE | EXCLUDING | EXPRESSION | IMMEDIATE | INCLUDING | TRIGGER
     ;
 
 clauseWord

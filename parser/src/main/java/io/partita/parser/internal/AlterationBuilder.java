@@ -34,7 +34,12 @@ final class AlterationBuilder {
                     LiteralBuilder.unquote(source.text(context.STRING().getSymbol())),
                     position));
         }
+        if (!context.constraintState().isEmpty()) {
+            return List.of(timing());
+        }
         return switch (context.start.getType()) {
+            case PartitaParser.ENABLE, PartitaParser.DISABLE ->
+                List.of(new Alteration.SwitchTriggers(context.ENABLE() != null, position));
             case PartitaParser.ADD -> additions();
             case PartitaParser.ALTER ->
                 context.columnChange() == null
@@ -46,7 +51,7 @@ final class AlterationBuilder {
                 yield List.of(new Alteration.RedeclareColumn(
                         context.CHANGE() == null ? column.name() : name(0), column, place(), position));
             }
-            case PartitaParser.DROP -> List.of(removal());
+            case PartitaParser.DROP -> removals();
             case PartitaParser.VALIDATE -> List.of(new Alteration.ValidateConstraint(name(0), position));
             case PartitaParser.SET ->
                 List.of(new Alteration.SetOptions(builders.definitions().options(context.option()), position));
@@ -63,7 +68,13 @@ final class AlterationBuilder {
     }
 
     private List<? extends Alteration> additions() {
-        if (context.tableConstraint() != null) {
+        if (context.adopted != null) {
+            return List.of(new Alteration.AdoptIndex(
+                    Optional.ofNullable(context.named).map(builders.names()::name),
+                    context.PRIMARY() != null,
+                    builders.names().name(context.adopted),
+                    position));
+        } else if (context.tableConstraint() != null) {
             return List.of(new Alteration.AddConstraint(
                     context.tableConstraint().ifNotExists() != null,
                     builders.constraints().ofTable(context.tableConstraint()),
@@ -84,17 +95,36 @@ final class AlterationBuilder {
                         Optional.ofNullable(place.identifier()).map(builders.names()::name)));
     }
 
-    private Alteration removal() {
+    private Alteration timing() {
+        for (PartitaParser.ConstraintStateContext state : context.constraintState()) {
+            if (state.DEFERRABLE() == null && state.INITIALLY() == null) {
+                throw source.unsupported(
+                        state.start,
+                        "ALTER CONSTRAINT changes only whether a key is deferred; drop the constraint, and add it again");
+            }
+        }
+        return new Alteration.SetTiming(name(0), builders.constraints().timing(context.constraintState()), position);
+    }
+
+    private List<? extends Alteration> removals() {
         boolean ifExists = context.ifExists() != null;
         boolean cascades = DefinitionBuilder.dependents(context.dependents()) == Statement.Dependents.CASCADE;
         if (context.PRIMARY() != null) {
-            return new Alteration.DropConstraint(false, Optional.empty(), cascades, position);
+            return List.of(new Alteration.DropConstraint(false, Optional.empty(), cascades, position));
         } else if (context.CONSTRAINT() != null || context.FOREIGN() != null || context.CHECK() != null) {
-            return new Alteration.DropConstraint(ifExists, Optional.of(name(0)), cascades, position);
+            return List.of(new Alteration.DropConstraint(ifExists, Optional.of(name(0)), cascades, position));
         }
         return context.INDEX() != null || context.KEY() != null
-                ? new Alteration.DropTableIndex(ifExists, name(0), position)
-                : new Alteration.DropColumn(ifExists, name(0), cascades, position);
+                ? List.of(new Alteration.DropTableIndex(ifExists, name(0), position))
+                : builders
+                        .names()
+                        .names(
+                                context.columnNames() == null
+                                        ? context.identifier()
+                                        : context.columnNames().identifier())
+                        .stream()
+                        .map(column -> new Alteration.DropColumn(ifExists, column, cascades, position))
+                        .toList();
     }
 
     private Alteration renaming() {
@@ -116,6 +146,8 @@ final class AlterationBuilder {
                     position));
         } else if (change.NULL() != null) {
             return List.of(new Alteration.SetNotNull(column, change.SET() != null && change.NOT() != null, position));
+        } else if (change.EXPRESSION() != null) {
+            return List.of(new Alteration.DropExpression(change.ifExists() != null, column, position));
         } else if (change.RESTART() != null) {
             return List.of(new Alteration.RestartIdentity(
                     column, builders.numberings().number(change.signedInteger()), position));

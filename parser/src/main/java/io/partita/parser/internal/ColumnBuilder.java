@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,9 @@ final class ColumnBuilder {
             "IDENTITY",
             "BIGINT");
 
+    /** A virtual column is stored too, which gives the same values. */
+    private static final Set<String> STORAGES = Set.of("STORED", "VIRTUAL");
+
     private final Source source;
     private final Builders builders;
 
@@ -47,9 +51,15 @@ final class ColumnBuilder {
     }
 
     ColumnDeclaration column(PartitaParser.ColumnDeclarationContext context) {
-        Identifier name = builders.names().name(context.identifier());
-        List<PartitaParser.ColumnConstraintContext> clauses = context.columnConstraint();
-        TypeName type = type(context.columnType());
+        return column(builders.names().name(context.identifier()), context.columnType(), context.columnConstraint());
+    }
+
+    /** The declaration of a column or of a domain. */
+    ColumnDeclaration column(
+            Identifier name,
+            PartitaParser.ColumnTypeContext written,
+            List<PartitaParser.ColumnConstraintContext> clauses) {
+        TypeName type = type(written);
         Optional<Identity> identity =
                 last(clauses, PartitaParser.ColumnConstraintContext::identity).map(this::identity);
         if (SERIAL_TYPES.containsKey(type.name()) && type.arguments().isEmpty()) {
@@ -58,12 +68,12 @@ final class ColumnBuilder {
                     () -> Optional.of(new Identity(Generation.BY_DEFAULT, Numbering.none(position), position)));
             type = new TypeName(SERIAL_TYPES.get(type.name()), List.of(), position);
         }
-        last(clauses, clause -> clause.computed).ifPresent(computed -> {
-            throw source.failure(
-                    computed.start,
-                    "generated columns are not supported; compute the value in a view, or in an index on the expression");
-        });
-        List<ConstraintClause> constraints = new ArrayList<>(implied(name, context.columnType()));
+        last(clauses, clause -> clause.storage)
+                .filter(word -> !STORAGES.contains(Words.upperCase(source.text(word))))
+                .ifPresent(word -> {
+                    throw source.failure(word, "write STORED after the expression of a generated column");
+                });
+        List<ConstraintClause> constraints = new ArrayList<>(implied(name, written));
         clauses.forEach(clause -> builders.constraints().ofColumn(name, clause).ifPresent(constraints::add));
         return new ColumnDeclaration(
                 name,
@@ -73,8 +83,9 @@ final class ColumnBuilder {
                         .orElse(false),
                 last(clauses, PartitaParser.ColumnConstraintContext::arithmetic)
                         .map(builders.expressions()::arithmetic)
-                        .map(value -> type(context.columnType()).name().equals("LIST") ? orEmptyList(value) : value),
+                        .map(value -> type(written).name().equals("LIST") ? orEmptyList(value) : value),
                 identity,
+                last(clauses, clause -> clause.computed).map(builders.expressions()::parenthesized),
                 constraints,
                 last(clauses, PartitaParser.ColumnConstraintContext::STRING)
                         .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
@@ -86,7 +97,7 @@ final class ColumnBuilder {
                         .filter(Objects::nonNull)
                         .map(builders.definitions()::withoutEffect)
                         .toList(),
-                source.position(context));
+                source.position(written.getParent()));
     }
 
     private static <T> Optional<T> last(

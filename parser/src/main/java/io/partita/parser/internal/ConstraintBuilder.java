@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.TerminalNode;
+import org.jspecify.annotations.Nullable;
 
 /** Constraints of tables and columns. */
 final class ConstraintBuilder {
@@ -35,7 +36,9 @@ final class ConstraintBuilder {
                 context.indexColumns().indexColumn().stream().map(this::column).toList();
         return clause(
                 name,
-                context.UNIQUE() == null ? new ConstraintClause.Primary(columns) : new ConstraintClause.Unique(columns),
+                context.UNIQUE() == null
+                        ? new ConstraintClause.Primary(columns)
+                        : new ConstraintClause.Unique(columns, nullsAreEqual(context.uniqueNulls())),
                 context.constraintState(),
                 context);
     }
@@ -63,8 +66,11 @@ final class ConstraintBuilder {
         } else if (context.references() != null) {
             return Optional.of(references(name, List.of(column), context.references(), declaration));
         } else if (context.UNIQUE() != null) {
-            return Optional.of(
-                    clause(name, new ConstraintClause.Unique(List.of(column)), context.constraintState(), declaration));
+            return Optional.of(clause(
+                    name,
+                    new ConstraintClause.Unique(List.of(column), nullsAreEqual(context.uniqueNulls())),
+                    context.constraintState(),
+                    declaration));
         }
         return name.filter(
                         unused -> context.keyRole() != null && context.keyRole().PRIMARY() != null)
@@ -85,14 +91,9 @@ final class ConstraintBuilder {
             List<Identifier> columns,
             PartitaParser.ReferencesContext context,
             ParserRuleContext whole) {
-        boolean isSimple = context.MATCH() == null
-                || (context.FULL() == null
-                        ? source.text(context.identifier(1).start).equalsIgnoreCase("SIMPLE")
-                        : columns.size() == 1);
-        if (!isSimple) {
-            throw source.failure(
-                    context.MATCH().getSymbol(),
-                    "only MATCH SIMPLE is supported; a CHECK can demand that all columns are NULL or none");
+        if (context.identifier(1) != null
+                && !source.text(context.identifier(1).start).equalsIgnoreCase("SIMPLE")) {
+            throw source.unsupported(context.MATCH().getSymbol(), "only MATCH SIMPLE and MATCH FULL are supported");
         }
         Map<Integer, ConstraintClause.Action> actions = new HashMap<>();
         for (int i = 1; i < context.getChildCount(); i++) {
@@ -110,6 +111,7 @@ final class ConstraintBuilder {
                 columns,
                 builders.names().name(context.identifier(0)),
                 builders.names().optionalColumns(context.columnNames()),
+                context.FULL() != null && columns.size() > 1,
                 actions.getOrDefault(PartitaParser.DELETE, ConstraintClause.Action.NO_ACTION),
                 actions.getOrDefault(PartitaParser.UPDATE, ConstraintClause.Action.NO_ACTION));
         return clause(name, rule, context.constraintState(), whole);
@@ -125,24 +127,36 @@ final class ConstraintBuilder {
         };
     }
 
-    /** DEFERRABLE alone changes nothing until SET CONSTRAINTS, which is refused. */
+    static boolean nullsAreEqual(PartitaParser.@Nullable UniqueNullsContext context) {
+        return context != null && context.NOT() != null;
+    }
+
+    ConstraintClause.Timing timing(List<PartitaParser.ConstraintStateContext> states) {
+        boolean isDeferred = states.stream().anyMatch(state -> state.DEFERRED() != null);
+        for (PartitaParser.ConstraintStateContext state : states) {
+            if (isDeferred && (state.IMMEDIATE() != null || (state.NOT() != null && state.DEFERRABLE() != null))) {
+                throw source.failure(state.start, "this contradicts INITIALLY DEFERRED; leave one of the two out");
+            }
+        }
+        if (isDeferred) {
+            return ConstraintClause.Timing.INITIALLY_DEFERRED;
+        }
+        return states.stream().anyMatch(state -> state.DEFERRABLE() != null && state.NOT() == null)
+                ? ConstraintClause.Timing.INITIALLY_IMMEDIATE
+                : ConstraintClause.Timing.NOT_DEFERRABLE;
+    }
+
     private ConstraintClause clause(
             Optional<Identifier> name,
             ConstraintClause.Rule rule,
             List<PartitaParser.ConstraintStateContext> states,
             ParserRuleContext whole) {
-        for (PartitaParser.ConstraintStateContext state : states) {
-            if (state.INITIALLY() != null && !source.text(state.stop).equalsIgnoreCase("IMMEDIATE")) {
-                throw source.failure(
-                        state.start,
-                        "deferred constraints are not supported; leave out INITIALLY DEFERRED, and write a parent before its children");
-            }
-        }
         return new ConstraintClause(
                 name,
                 rule,
                 states.stream().noneMatch(state -> state.NOT() != null && state.ENFORCED() != null),
                 states.stream().noneMatch(state -> state.VALID() != null),
+                timing(states),
                 source.position(whole));
     }
 }

@@ -85,6 +85,8 @@ final class ContextualWords {
             case PartitaLexer.SET -> {
                 if (at == 0 && tokens.type(1) == PartitaLexer.TRANSACTION) {
                     tokens.setType(at, PartitaLexer.SET_TRANSACTION);
+                } else if (at == 0 && tokens.type(1) == PartitaLexer.CONSTRAINTS) {
+                    tokens.setType(at, PartitaLexer.SET_CONSTRAINTS);
                 }
             }
             case PartitaLexer.VALUES -> {

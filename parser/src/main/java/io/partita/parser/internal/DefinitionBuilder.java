@@ -18,8 +18,11 @@ import io.partita.parser.syntax.Statement.DropView;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
 import io.partita.parser.syntax.Statement.Option;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +50,9 @@ final class DefinitionBuilder {
         Position position = source.position(context);
         if (context.createTable() != null) {
             return createTable(context.createTable(), position);
+        }
+        if (context.createType() != null) {
+            return new UserTypeBuilder(source, builders).create(context.createType(), position);
         }
         if (context.createIndex() != null) {
             return builders.indexes().create(context.createIndex(), position);
@@ -86,11 +92,14 @@ final class DefinitionBuilder {
                     position);
         }
         List<ColumnDeclaration> columns = new ArrayList<>();
+        List<Statement.LikeTable> likes = new ArrayList<>();
         List<ConstraintClause> constraints = new ArrayList<>();
         List<IndexDeclaration> indexes = new ArrayList<>();
         for (PartitaParser.TableElementContext element : context.tableElement()) {
             if (element.columnDeclaration() != null) {
                 columns.add(builders.columns().column(element.columnDeclaration()));
+            } else if (element.likeTable() != null) {
+                likes.add(like(element.likeTable(), columns.size()));
             } else if (element.indexDeclaration() != null) {
                 indexes.add(builders.indexes().declaration(element.indexDeclaration()));
             } else {
@@ -101,11 +110,26 @@ final class DefinitionBuilder {
                 ifNotExists,
                 name(context.identifier()),
                 columns,
+                likes,
                 constraints,
                 indexes,
                 context.foreignOption().stream().map(this::tableOption).toList(),
                 options(context.withOptions()),
                 position);
+    }
+
+    private Statement.LikeTable like(PartitaParser.LikeTableContext context, int place) {
+        Set<Statement.LikePart> included = EnumSet.noneOf(Statement.LikePart.class);
+        for (PartitaParser.LikeOptionContext option : context.likeOption()) {
+            List<Statement.LikePart> parts = Stream.of(Statement.LikePart.values())
+                    .filter(part -> option.ALL() != null || part.name().equalsIgnoreCase(source.text(option.stop)))
+                    .toList();
+            if (parts.isEmpty()) {
+                throw source.failure(option.stop, "write ALL or one of " + List.of(Statement.LikePart.values()));
+            }
+            parts.forEach(option.INCLUDING() == null ? included::remove : included::add);
+        }
+        return new Statement.LikeTable(name(context.identifier()), included, place, source.position(context));
     }
 
     Alteration.TableOption tableOption(PartitaParser.ForeignOptionContext context) {
@@ -146,6 +170,12 @@ final class DefinitionBuilder {
         if (context.TABLE() != null) {
             return new DropTable(
                     ifExists, builders.names().names(context.identifier()), dependents(context.dependents()), position);
+        } else if (context.TYPE() != null || context.DOMAIN() != null) {
+            return new Statement.DropType(
+                    ifExists,
+                    builders.names().names(context.identifier()),
+                    dependents(context.dependents()) == Dependents.CASCADE,
+                    position);
         } else if (context.SEQUENCE() != null) {
             return new DropSequence(ifExists, name, dependents(context.dependents()) == Dependents.CASCADE, position);
         }
@@ -169,7 +199,9 @@ final class DefinitionBuilder {
         boolean ifExists = context.ifExists() != null;
         Identifier name = name(context.identifier(0));
         Position position = source.position(context);
-        if (context.VIEW() != null) {
+        if (context.TYPE() != null || context.DOMAIN() != null) {
+            return new UserTypeBuilder(source, builders).alter(context, position);
+        } else if (context.VIEW() != null) {
             return new Statement.RenameView(ifExists, name, name(context.identifier(1)), position);
         } else if (context.SEQUENCE() != null && context.RENAME() != null) {
             return new Statement.RenameSequence(ifExists, name, name(context.identifier(1)), position);

@@ -102,6 +102,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.RESTORE_TIME);
         rest.remove(PartitaLexer.LOCK_FOR);
         rest.remove(PartitaLexer.SET_TRANSACTION);
+        rest.remove(PartitaLexer.SET_CONSTRAINTS);
         rest.remove(PartitaLexer.UPDATE_FROM);
         rest.remove(PartitaLexer.WRITE_WITH);
         rest.remove(PartitaLexer.ARRAY_BRACKETS);

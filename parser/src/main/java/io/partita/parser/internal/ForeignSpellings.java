@@ -28,6 +28,9 @@ final class ForeignSpellings {
             PartitaLexer.USING,
             PartitaLexer.FOR);
 
+    private static final Set<Integer> BEFORE_COLUMN =
+            Set.of(PartitaLexer.ADD, PartitaLexer.ALTER, PartitaLexer.COLUMN, PartitaLexer.MODIFY);
+
     /** A longer number is the place of no element. */
     private static final int INDEX_DIGITS = 9;
 
@@ -61,12 +64,15 @@ final class ForeignSpellings {
                 default -> {}
             }
         }
-        boolean isDefinition = DEFINING.contains(tokens.type(0));
+        boolean isDefinition = DEFINING.contains(tokens.type(0))
+                || (tokens.type(0) == PartitaLexer.SET && tokens.type(1) == PartitaLexer.CONSTRAINTS);
         for (int at = 0; at < tokens.size(); at++) {
             int type = tokens.type(at);
             isDefinition &= type != PartitaLexer.SELECT;
             if (type == PartitaLexer.DOT) {
-                dropSchema(at, isDefinition || namesSchema);
+                dropSchema(at, isDefinition || namesSchema || followsCast(at - 1));
+            } else if (isDefinition && type == PartitaLexer.IDENTIFIER && isArraySuffix(at)) {
+                tokens.setType(at, PartitaLexer.ARRAY_BRACKETS);
             } else if (type == PartitaLexer.CHARACTER && !isDefinition) {
                 dropCharacterSet(at);
             } else if (type == PartitaLexer.LBRACKET) {
@@ -108,10 +114,40 @@ final class ForeignSpellings {
             if (isDefinition || !mayBePath) {
                 dropped.set(bracket - 1);
             }
-        } else if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET && endsType(before)) {
+        } else if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET
+                && (endsType(before) || isUserType(bracket - 1, isDefinition))) {
             tokens.setType(bracket, PartitaLexer.ARRAY_BRACKETS);
             dropped.set(bracket + 1);
         }
+    }
+
+    private boolean followsCast(int at) {
+        return tokens.type(at - 1) == PartitaLexer.DOUBLE_COLON || tokens.type(at - 1) == PartitaLexer.AS;
+    }
+
+    /** Whether a name before {@code []} is that of a type, although it is quoted or a word of the grammar. */
+    private boolean isUserType(int at, boolean isDefinition) {
+        int type = tokens.type(at);
+        return type == PartitaLexer.QUOTED_NAME
+                || (Words.isWord(type)
+                        && !Words.isReserved(type)
+                        && type != PartitaLexer.DEFAULT
+                        && (isDefinition || followsCast(at) || tokens.type(at - 1) == PartitaLexer.DOT));
+    }
+
+    /** {@code tags VARCHAR(9) ARRAY} and {@code tags INT ARRAY}. In {@code tags ARRAY}, the word is the whole type. */
+    private boolean isArraySuffix(int at) {
+        int column = tokens.type(at - 2);
+        boolean followsColumn = column == PartitaLexer.IDENTIFIER
+                || column == PartitaLexer.QUOTED_NAME
+                || (Words.isWord(column) && !Words.isReserved(column) && !BEFORE_COLUMN.contains(column));
+        return isName(at, "array")
+                && tokens.type(at + 1) != PartitaLexer.LBRACKET
+                && endsType(tokens.type(at - 1))
+                && (tokens.type(at - 1) == PartitaLexer.RPAREN
+                        || (followsColumn
+                                && tokens.type(at - 3) != PartitaLexer.CHANGE
+                                && tokens.type(at - 4) != PartitaLexer.CHANGE));
     }
 
     private boolean isIndex(int at) {

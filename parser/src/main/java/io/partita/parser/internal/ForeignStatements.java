@@ -2,44 +2,26 @@ package io.partita.parser.internal;
 
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes statements of other databases by their first words: those that dumps write around their tables, which have
- * nothing to act on here, and those that Partita refuses. The grammar could not read the bodies of the latter.
+ * Recognizes statements of other databases by their first words: those that dumps and migrations write around their tables,
+ * which have nothing to act on here.
  */
 final class ForeignStatements {
     private static final int WORDS = 12;
     private static final Set<Integer> QUICK =
             Set.of(PartitaLexer.INSERT, PartitaLexer.UPDATE, PartitaLexer.DELETE, PartitaLexer.WITH);
-    private static final String OBJECT =
-            "(CREATE|ALTER|DROP)( OR REPLACE| DEFINER = \\S+( @ \\S+)?| CONSTRAINT| EVENT)* ";
-    private static final String APPLICATION = "; move the code into the application";
+    private static final Pattern RIGHTS =
+            Pattern.compile("(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) .* ", Pattern.DOTALL);
 
-    private static final List<Refused> REFUSED = List.of(
-            new Refused(OBJECT + "(FUNCTION|ALIAS|AGGREGATE) .*", "stored functions are not supported" + APPLICATION),
-            new Refused(OBJECT + "PROCEDURE .*", "stored procedures are not supported" + APPLICATION),
-            new Refused(
-                    OBJECT + "(TRIGGER|RULE) .*",
-                    "SQL triggers and rules are not supported; 'partita trigger' runs a program for each change"),
-            new Refused(
-                    "(DO|DECLARE|DELIMITER) .*", "DO blocks and other procedural code are not supported" + APPLICATION),
-            new Refused(
-                    OBJECT + "EXTENSION .*",
-                    "extensions are not supported; leave the statement out. UUID functions and CITEXT need none"),
-            new Refused(
-                    OBJECT + "(TYPE|DOMAIN) .*",
-                    "user-defined types and domains are not supported; declare the column with a built-in type and a CHECK"),
-            new Refused(
-                    OBJECT + "MATERIALIZED VIEW .*",
-                    "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
-            new Refused(
-                    "SET CONSTRAINTS .*",
-                    "deferred constraints are not supported; each statement checks its rows when it ends"));
+    /** The extensions that migrations ask for to get what is built in, or to serve indexes that have no effect. */
+    private static final Pattern EXTENSION = Pattern.compile(
+            "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST)\"? .*");
 
     /** The settings agree with what Partita does, or concern what it does not have. */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
@@ -48,25 +30,24 @@ final class ForeignStatements {
                     "SET( SESSION| LOCAL)? CLIENT_ENCODING (=|TO) '?(UTF-?8|UNICODE)'? ",
                     "SET NAMES '?UTF8.*",
                     "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS (=|TO) '?ON'? ",
-                    "SET( SESSION| LOCAL)? (STATEMENT|LOCK|TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) 0 ",
-                    "SET( SESSION| LOCAL)? SEARCH_PATH (=|TO) '?PUBLIC\\b.*",
+                    "SET( SESSION| LOCAL)? (STATEMENT|LOCK|TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
+                    "SET( SESSION| LOCAL)? (SEARCH_PATH (=|TO)|SCHEMA) (['\"]*(\\$USER|PG_CATALOG)['\"]? ?, ?)*(['\"]?PUBLIC\\b.*|DEFAULT |'' )",
+                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES|(STATEMENT|LOCK)_TIMEOUT) ",
+                    "SET( SESSION| LOCAL)? (APPLICATION_NAME|EXTRA_FLOAT_DIGITS|SYNCHRONOUS_COMMIT|(MAINTENANCE_)?WORK_MEM|JIT|ENABLE_\\w+) (=|TO) (\\S+|'[^']*') ",
                     "SET( SESSION| LOCAL)? (CHECK_FUNCTION_BODIES|XMLOPTION|CLIENT_MIN_MESSAGES|ROW_SECURITY|ESCAPE_STRING_WARNING|DEFAULT_TABLESPACE"
                             + "|DEFAULT_WITH_OIDS|DEFAULT_TABLE_ACCESS_METHOD|FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|SQL_NOTES) (=|TO) \\S+ ",
                     "SELECT SET_CONFIG \\( 'SEARCH_PATH' , '(PUBLIC)?' , FALSE \\) ",
-                    "ALTER (TABLE|SEQUENCE|VIEW|SCHEMA) \\S+ OWNER TO \\S+ ",
+                    "ALTER (TABLE|SEQUENCE|VIEW|SCHEMA|TYPE|DOMAIN|INDEX|DATABASE)( IF EXISTS)?( ONLY)? \\S+ OWNER TO \\S+ ",
+                    "ALTER TABLE( ONLY)? \\S+ ((DIS|EN)ABLE TRIGGER USER|DISABLE ROW LEVEL SECURITY|CLUSTER ON \\S+|SET (UN)?LOGGED|SET WITHOUT (OIDS|CLUSTER)) ",
+                    "ALTER TABLE( ONLY)? \\S+ (REPLICA IDENTITY( USING INDEX)?|ALTER( COLUMN)? \\S+ SET (STATISTICS|STORAGE|COMPRESSION)) \\S+ ",
+                    "DROP (EXTENSION|STATISTICS) IF EXISTS .*",
                     "ALTER TABLE \\S+ (DIS|EN)ABLE KEYS ",
-                    "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT|SEQUENCE|VIEW|DATABASE) .*",
+                    "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
                     "CREATE SCHEMA( IF NOT EXISTS)? \"?PUBLIC\"? ",
-                    "ANALYZE( \\S+)? ",
+                    "(ANALYZE|VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
                     "LOCK TABLES \\S+ WRITE ",
                     "UNLOCK TABLES "),
             Pattern.DOTALL);
-
-    private record Refused(Pattern words, String message) {
-        Refused(String words, String message) {
-            this(Pattern.compile(words, Pattern.DOTALL), message);
-        }
-    }
 
     private ForeignStatements() {}
 
@@ -94,24 +75,35 @@ final class ForeignStatements {
         }
         StringBuilder written = new StringBuilder();
         for (int at = 0; at < Math.min(end, WORDS); at++) {
-            written.append(source.text(tokens.get(at))).append(' ');
+            String word = source.text(tokens.get(at));
+            written.append(tokens.type(at) == PartitaLexer.QUOTED_NAME ? word.replace(' ', '_') : word)
+                    .append(' ');
         }
         Statement setting = TimeZoneSetting.recognize(source, tokens, written.toString(), end);
         if (setting != null) {
             return setting;
         }
         String words = Words.upperCase(written.toString());
-        for (Refused refused : REFUSED) {
-            if (refused.words().matcher(words).matches()) {
-                throw source.failure(tokens.get(0), refused.message());
-            }
-        }
+        Optional<String> reason = reason(words);
         boolean isAlone = tokens.type(end + 1) == Token.EOF;
-        if (!isAlone || !WITHOUT_EFFECT.matcher(words).matches()) {
+        if (reason.isEmpty() && !WITHOUT_EFFECT.matcher(words).matches()) {
+            UnsupportedStatements.refuse(source, tokens, words);
+            return null;
+        } else if (!isAlone) {
             return null;
         }
         Position position = source.position(tokens.get(0), tokens.get(end - 1));
         return new Statement.WithoutEffect(
-                source.text().substring(position.offset(), position.offset() + position.length()), position);
+                source.text().substring(position.offset(), position.offset() + position.length()), reason, position);
+    }
+
+    /** Why a statement has no effect, where a reader might rely on one. */
+    private static Optional<String> reason(String words) {
+        if (RIGHTS.matcher(words).matches()) {
+            return Optional.of("policies decide what a user may do; see 'partita policy'");
+        }
+        return EXTENSION.matcher(words).matches()
+                ? Optional.of("random UUIDs and CITEXT are built in, and it adds no other function")
+                : Optional.empty();
     }
 }

@@ -44,7 +44,7 @@ final class ForeignWords {
         {PROCEDURE, "CALL", "EXEC", "EXECUTE"},
         {USERS, "GRANT", "REVOKE"},
         {INDEXES, "INDEX"},
-        {"Nothing needs to be tidied up by hand.", "VACUUM", "OPTIMIZE", "REINDEX"},
+        {"Nothing needs to be tidied up by hand.", "OPTIMIZE"},
         {"A query begins with SELECT.", "FROM"},
         {"Items are read by SELECT.", "GET", "FIND"},
         {"Items are written by INSERT, or by UPSERT where there may be one already.", "PUT"}

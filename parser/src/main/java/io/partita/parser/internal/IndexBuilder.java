@@ -3,6 +3,7 @@ package io.partita.parser.internal;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.CreateIndex;
 import io.partita.parser.syntax.Statement.IndexColumn;
 import io.partita.parser.syntax.Statement.IndexDeclaration;
@@ -12,6 +13,7 @@ import io.partita.parser.syntax.Statement.ProjectionKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
@@ -52,7 +54,7 @@ final class IndexBuilder {
             PartitaParser.IndexBodyContext body,
             PartitaParser.@Nullable WhereContext where,
             ParserRuleContext whole) {
-        body.indexMethod().forEach(this::checkMethod);
+
         IndexKind kind = switch (first.getType()) {
             case PartitaParser.GLOBAL -> IndexKind.GLOBAL;
             case PartitaParser.LOCAL -> IndexKind.LOCAL;
@@ -61,18 +63,33 @@ final class IndexBuilder {
         return new IndexDeclaration(
                 kind,
                 Optional.ofNullable(name).map(builders.names()::name),
+                body.indexMethod().stream()
+                        .flatMap(method -> searching(method).stream())
+                        .findFirst(),
                 body.indexColumns().indexColumn().stream().map(this::column).toList(),
                 Optional.ofNullable(body.projection()).flatMap(this::projection),
+                ConstraintBuilder.nullsAreEqual(body.uniqueNulls()),
                 builders.definitions().options(body.withOptions()),
                 builders.queries().where(where),
                 source.position(whole));
+    }
+
+    private Optional<Statement.IndexMethod> searching(PartitaParser.IndexMethodContext context) {
+        String written = builders.names().name(context.identifier()).text();
+        Optional<Statement.IndexMethod> found = Stream.of(Statement.IndexMethod.values())
+                .filter(method -> method.name().equalsIgnoreCase(written))
+                .findFirst();
+        if (found.isEmpty()) {
+            checkMethod(context);
+        }
+        return found;
     }
 
     void checkMethod(PartitaParser.IndexMethodContext context) {
         String method =
                 Words.upperCase(builders.names().name(context.identifier()).text());
         if (!METHODS.contains(method)) {
-            throw source.failure(
+            throw source.unsupported(
                     context.stop,
                     "the index method " + method
                             + " is not supported; there are BTREE, HASH and BRIN, which find values and ranges. Leave the index out");
@@ -85,7 +102,7 @@ final class IndexBuilder {
                 Optional.ofNullable(context.typeName())
                         .map(builders.names()::type)
                         .filter(type -> !DIRECTIONS.contains(type.name())
-                                && !type.name().endsWith("_OPS")),
+                                && !type.name().matches("(?i).*_OPS\"?")),
                 Optional.ofNullable(context.keyRole()).map(ColumnBuilder::keyRole),
                 source.position(context));
     }

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Names, paths and types. */
 final class NameBuilder {
+    private static final String SCHEMA = "public.";
+
     private final Source source;
 
     NameBuilder(Source source) {
@@ -106,9 +109,7 @@ final class NameBuilder {
     }
 
     TypeName type(PartitaParser.TypeNameContext context) {
-        if (context.ARRAY_BRACKETS() != null) {
-            return new TypeName("LIST", List.of(), source.position(context));
-        } else if (context.IDENTIFIER() != null
+        if (context.IDENTIFIER() != null
                 && !source.text(context.IDENTIFIER().getSymbol()).equalsIgnoreCase("CHAR")) {
             throw source.failure(
                     context.IDENTIFIER().getSymbol(), "a length counts characters; write the number alone");
@@ -121,15 +122,27 @@ final class NameBuilder {
                     : ((TerminalNode) context.getChild(i)).getSymbol();
             switch (token.getType()) {
                 case PartitaParser.INTEGER -> arguments.add(number(token, "an argument of a type"));
-                case PartitaParser.LPAREN, PartitaParser.RPAREN, PartitaParser.COMMA -> {}
+                case PartitaParser.LPAREN, PartitaParser.RPAREN, PartitaParser.COMMA, PartitaParser.ARRAY_BRACKETS -> {}
                 default -> {
                     // The unit of a length is the only name that is not the first word.
                     if (i == 0 || token.getType() != PartitaParser.IDENTIFIER) {
-                        words.append(words.isEmpty() ? "" : " ").append(Words.upperCase(source.text(token)));
+                        words.append(words.isEmpty() ? "" : " ").append(typeWord(token));
                     }
                 }
             }
         }
-        return ForeignTypes.reduce(new TypeName(words.toString(), arguments, source.position(context)));
+        TypeName type = ForeignTypes.reduce(new TypeName(words.toString(), arguments, source.position(context)));
+        return context.ARRAY_BRACKETS() == null ? type : type.array();
+    }
+
+    /** A name in quotes or after {@code public.} may be that of an enum or a domain even if a built-in type has it too. */
+    private String typeWord(Token token) {
+        if (token.getType() == PartitaParser.QUOTED_NAME) {
+            return TypeName.quoted(name(token).text());
+        }
+        String word = source.text(token);
+        return source.text().regionMatches(true, token.getStartIndex() - SCHEMA.length(), SCHEMA, 0, SCHEMA.length())
+                ? TypeName.quoted(word.toLowerCase(Locale.ROOT))
+                : Words.upperCase(word);
     }
 }

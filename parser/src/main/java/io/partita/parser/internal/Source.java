@@ -42,6 +42,11 @@ final class Source {
         return failure(position(token), problem);
     }
 
+    /** The refusal of something that other databases have. */
+    SyntaxFailure unsupported(Token token, String problem) {
+        return new SyntaxFailure(failure(token, problem).getMessage(), position(token), true);
+    }
+
     /** A failure that says where and what, and shows the line with a caret under the place. */
     SyntaxFailure failure(Position position, String problem) {
         int at = position.offset();
@@ -51,7 +56,7 @@ final class Source {
         int to = Math.min(lineEnd < 0 ? text.length() : lineEnd, from + SHOWN);
         String message = position + ": " + problem + "\n" + printable(text.substring(from, Math.max(from, to))) + "\n"
                 + " ".repeat(at - from) + "^";
-        return new SyntaxFailure(message, position);
+        return new SyntaxFailure(message, position, false);
     }
 
     /** One column a char, so that the caret stands right. */

@@ -78,6 +78,11 @@ final class StatementBuilder {
                         isolation(modes),
                         position);
             }
+            case PartitaParser.RULE_setConstraints -> {
+                PartitaParser.SetConstraintsContext set = (PartitaParser.SetConstraintsContext) statement;
+                yield new Statement.SetConstraints(
+                        builders.names().names(set.identifier()), set.DEFERRED() != null, position);
+            }
             case PartitaParser.RULE_commit -> new Commit(position);
             case PartitaParser.RULE_rollback -> rollback((PartitaParser.RollbackContext) statement);
             case PartitaParser.RULE_savepoint ->

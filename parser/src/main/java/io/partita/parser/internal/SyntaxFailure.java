@@ -7,13 +7,20 @@ public final class SyntaxFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final transient Position position;
+    private final boolean isUnsupported;
 
-    SyntaxFailure(String message, Position position) {
+    SyntaxFailure(String message, Position position, boolean isUnsupported) {
         super(message);
+        this.isUnsupported = isUnsupported;
         this.position = position;
     }
 
     public Position position() {
         return position;
+    }
+
+    /** Whether the text is a statement of another database that Partita does not support. */
+    public boolean isUnsupported() {
+        return isUnsupported;
     }
 }

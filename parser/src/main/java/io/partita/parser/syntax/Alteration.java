@@ -42,7 +42,20 @@ public sealed interface Alteration extends Node {
     /** {@code ALTER COLUMN column RESTART WITH next}. */
     record RestartIdentity(Identifier column, long next, Position position) implements Alteration {}
 
+    /** {@code ALTER COLUMN column DROP EXPRESSION}. */
+    record DropExpression(boolean ifExists, Identifier column, Position position) implements Alteration {}
+
     // ---- constraints and indexes ----
+
+    /** {@code ADD CONSTRAINT name UNIQUE USING INDEX index}, or the same with PRIMARY KEY. */
+    record AdoptIndex(Optional<Identifier> name, boolean isPrimary, Identifier index, Position position)
+            implements Alteration {}
+
+    /** {@code ALTER CONSTRAINT constraint DEFERRABLE …}. */
+    record SetTiming(Identifier constraint, ConstraintClause.Timing timing, Position position) implements Alteration {}
+
+    /** {@code ENABLE TRIGGER ALL} or {@code DISABLE TRIGGER ALL}, which switch the checks of foreign keys. */
+    record SwitchTriggers(boolean enables, Position position) implements Alteration {}
 
     record AddConstraint(boolean ifNotExists, ConstraintClause constraint, Position position) implements Alteration {}
 

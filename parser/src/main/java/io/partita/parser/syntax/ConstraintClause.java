@@ -10,8 +10,26 @@ import java.util.Optional;
  * @param checksRows false after NOT VALID, which leaves the existing rows unchecked
  */
 public record ConstraintClause(
-        Optional<Identifier> name, Rule rule, boolean isEnforced, boolean checksRows, Position position)
+        Optional<Identifier> name, Rule rule, boolean isEnforced, boolean checksRows, Timing timing, Position position)
         implements Node {
+
+    /** A constraint that is not deferrable. */
+    public ConstraintClause(
+            Optional<Identifier> name, Rule rule, boolean isEnforced, boolean checksRows, Position position) {
+        this(name, rule, isEnforced, checksRows, Timing.NOT_DEFERRABLE, position);
+    }
+
+    /** Whether a transaction may put off the check until its commit, and whether it does so unasked. */
+    public enum Timing {
+        NOT_DEFERRABLE,
+        INITIALLY_IMMEDIATE,
+        INITIALLY_DEFERRED;
+
+        /** As a statement writes it. */
+        public String words() {
+            return (this == NOT_DEFERRABLE ? "" : "DEFERRABLE ") + name().replace('_', ' ');
+        }
+    }
 
     /** What a constraint demands. */
     public sealed interface Rule {}
@@ -24,7 +42,7 @@ public record ConstraintClause(
     }
 
     /** UNIQUE. */
-    public record Unique(List<Identifier> columns) implements Rule {
+    public record Unique(List<Identifier> columns, boolean nullsAreEqual) implements Rule {
         public Unique {
             columns = List.copyOf(columns);
         }
@@ -39,7 +57,12 @@ public record ConstraintClause(
      * @param referenced empty for the primary key of the table
      */
     public record References(
-            List<Identifier> columns, Identifier table, List<Identifier> referenced, Action onDelete, Action onUpdate)
+            List<Identifier> columns,
+            Identifier table,
+            List<Identifier> referenced,
+            boolean matchesFull,
+            Action onDelete,
+            Action onUpdate)
             implements Rule {
         public References {
             columns = List.copyOf(columns);

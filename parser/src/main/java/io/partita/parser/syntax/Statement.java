@@ -2,6 +2,7 @@ package io.partita.parser.syntax;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A statement. */
 public sealed interface Statement extends Node {
@@ -264,6 +265,7 @@ public sealed interface Statement extends Node {
             boolean ifNotExists,
             Identifier table,
             List<ColumnDeclaration> columns,
+            List<LikeTable> likes,
             List<ConstraintClause> constraints,
             List<IndexDeclaration> indexes,
             List<Alteration.TableOption> following,
@@ -271,12 +273,37 @@ public sealed interface Statement extends Node {
             Position position)
             implements Statement {
         public CreateTable {
+            likes = List.copyOf(likes);
             columns = List.copyOf(columns);
             constraints = List.copyOf(constraints);
             indexes = List.copyOf(indexes);
             following = List.copyOf(following);
             options = List.copyOf(options);
         }
+    }
+
+    /**
+     * {@code LIKE table INCLUDING …} among the columns of a new table.
+     *
+     * @param place how many declared columns stand before it
+     */
+    record LikeTable(Identifier table, Set<LikePart> included, int place, Position position) implements Node {
+        public LikeTable {
+            included = Set.copyOf(included);
+        }
+    }
+
+    /** What LIKE copies on request. */
+    enum LikePart {
+        COMMENTS,
+        COMPRESSION,
+        CONSTRAINTS,
+        DEFAULTS,
+        GENERATED,
+        IDENTITY,
+        INDEXES,
+        STATISTICS,
+        STORAGE
     }
 
     /** {@code CREATE TABLE t (columns) AS query WITH NO DATA}. */
@@ -308,6 +335,7 @@ public sealed interface Statement extends Node {
             boolean notNull,
             Optional<Expression> defaultValue,
             Optional<Identity> identity,
+            Optional<Expression> generated,
             List<ConstraintClause> constraints,
             Optional<String> comment,
             boolean stampsUpdates,
@@ -395,8 +423,10 @@ public sealed interface Statement extends Node {
     record IndexDeclaration(
             IndexKind kind,
             Optional<Identifier> name,
+            Optional<IndexMethod> method,
             List<IndexColumn> columns,
             Optional<ProjectionClause> projection,
+            boolean nullsAreEqual,
             List<Option> options,
             Optional<Expression> where,
             Position position)
@@ -405,6 +435,13 @@ public sealed interface Statement extends Node {
             columns = List.copyOf(columns);
             options = List.copyOf(options);
         }
+    }
+
+    /** The methods of PostgreSQL that search within values, which no index does here. */
+    enum IndexMethod {
+        GIN,
+        GIST,
+        SPGIST
     }
 
     /** DEFAULT is a plain INDEX, which is global. */
@@ -484,7 +521,7 @@ public sealed interface Statement extends Node {
     record CheckTable(Identifier table, Position position) implements Statement {}
 
     /** A statement of a dump that has nothing to act on, such as {@code SET client_encoding}, as it was written. */
-    record WithoutEffect(String text, Position position) implements Statement {}
+    record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {}
 
     /**
      * CREATE VIEW.
@@ -519,6 +556,40 @@ public sealed interface Statement extends Node {
 
     record DropSequence(boolean ifExists, Identifier sequence, boolean cascades, Position position)
             implements Statement {}
+
+    /** A statement that creates, changes or drops an enum or a domain. */
+    sealed interface OfTypes extends Statement {}
+
+    record CreateEnum(Identifier type, List<Expression.StringLiteral> labels, Position position) implements OfTypes {
+        public CreateEnum {
+            labels = List.copyOf(labels);
+        }
+    }
+
+    /** CREATE DOMAIN, which is written as the declaration of a column is. */
+    record CreateDomain(ColumnDeclaration declaration, Position position) implements OfTypes {}
+
+    /** {@code ALTER TYPE type ADD VALUE label}, with BEFORE or AFTER if it has a neighbour. */
+    record AddLabel(
+            Identifier type,
+            boolean ifNotExists,
+            Expression.StringLiteral label,
+            boolean isBefore,
+            Optional<Expression.StringLiteral> neighbour,
+            Position position)
+            implements OfTypes {}
+
+    record RenameLabel(
+            Identifier type, Expression.StringLiteral label, Expression.StringLiteral newLabel, Position position)
+            implements OfTypes {}
+
+    record RenameType(Identifier type, Identifier name, Position position) implements OfTypes {}
+
+    record DropType(boolean ifExists, List<Identifier> types, boolean cascades, Position position) implements OfTypes {
+        public DropType {
+            types = List.copyOf(types);
+        }
+    }
 
     // ---- everything else ----
 
@@ -612,6 +683,13 @@ public sealed interface Statement extends Node {
 
     /** SET TIME ZONE. The zone is empty for DEFAULT and LOCAL. */
     record SetTimeZone(Optional<String> zone, Position position) implements Statement {}
+
+    /** SET CONSTRAINTS. ALL has no names. */
+    record SetConstraints(List<Identifier> names, boolean defers, Position position) implements Statement {
+        public SetConstraints {
+            names = List.copyOf(names);
+        }
+    }
 
     /** The level after ISOLATION LEVEL. */
     enum IsolationLevel {

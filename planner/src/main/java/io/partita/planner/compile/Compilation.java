@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.RelationPlanner;
 import io.partita.planner.optimize.path.RowBounds;
@@ -42,14 +43,19 @@ final class Compilation {
         this.text = text;
         this.catalog = catalog;
         this.options = options;
-        this.statement = parse(text, options.dialect().isSql());
+        this.statement = parse(text, options.dialect());
     }
 
-    private static Statement parse(String text, boolean isSql) {
+    private static Statement parse(String text, SessionOptions.Dialect dialect) {
         try {
-            return isSql ? StatementParser.parse(text) : StatementParser.parsePartiql(text);
+            return dialect.isSql() ? StatementParser.parse(text) : StatementParser.parsePartiql(text);
         } catch (SyntaxException malformed) {
-            throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
+            throw QueryException.of(
+                    malformed.isUnsupported() && dialect.has(Meaning.UNSUPPORTED_STATE)
+                            ? QueryErrorCode.NOT_SUPPORTED
+                            : QueryErrorCode.SYNTAX,
+                    malformed.getMessage(),
+                    malformed);
         }
     }
 

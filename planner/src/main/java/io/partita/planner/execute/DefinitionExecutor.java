@@ -3,6 +3,7 @@ package io.partita.planner.execute;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.change.TableChanges;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.view.ViewSuccession;
@@ -77,6 +78,8 @@ final class DefinitionExecutor {
         } else if (plan instanceof Plan.Unchanged) {
             // Ends the life of the cached plan: the next execution may have something to do.
             catalog.invalidateAll();
+        } else if (plan instanceof Plan.ChangingType changing) {
+            change(changing);
         } else if (plan instanceof Plan.CreatingSequence creating) {
             create(creating);
         } else if (plan instanceof Plan.ChangingSequence changing) {
@@ -171,6 +174,17 @@ final class DefinitionExecutor {
             }
         } finally {
             catalog.invalidate(name);
+        }
+    }
+
+    /** If another client was first, the statement is bound again, and sees what that client has left. */
+    private void change(Plan.ChangingType plan) {
+        try {
+            if (!catalog.types().replace(plan.before(), plan.after())) {
+                throw StoreException.schemaChanged(SystemTable.TYPES.tableName());
+            }
+        } finally {
+            catalog.invalidateAll();
         }
     }
 

@@ -163,6 +163,10 @@ public final class PlanExecutor {
             return new Outcome.Done();
         } else if (plan instanceof Plan.TakingNumber taking) {
             return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
+        } else if (plan instanceof Plan.WithoutEffect) {
+            return new Outcome.Done();
+        } else if (plan instanceof Plan.SettingConstraints setting) {
+            return setConstraints(setting, execution);
         } else if (plan instanceof Plan.CheckingTable checking) {
             return new Outcome.Rows(ShownRows.of(
                     translating(() -> changesOf(checking.table(), execution).check(checking.table()))));
@@ -217,6 +221,17 @@ public final class PlanExecutor {
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
         return new ConstrainedWrites(
                 write, atomic(execution), catalog, definitions::defaultsOf, context(arguments, execution, true));
+    }
+
+    private Outcome setConstraints(Plan.SettingConstraints plan, Execution execution) {
+        if (transaction == null) {
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.WITHOUT_EFFECT,
+                    "SET CONSTRAINTS has no effect outside a transaction; BEGIN one first"));
+        } else {
+            transaction.setConstraints(plan.names(), plan.defers());
+        }
+        return new Outcome.Done();
     }
 
     private AtomicStatement atomic(Execution execution) {

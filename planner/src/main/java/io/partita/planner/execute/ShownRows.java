@@ -316,7 +316,7 @@ final class ShownRows {
 
             add(
                     column.name(),
-                    column.declaredType(),
+                    column.typeText(),
                     switch (column.origin()) {
                         case PARTITION_KEY -> "partition key";
                         case SORT_KEY -> "sort key";

@@ -175,8 +175,17 @@ final class GateCatalog {
                             + " was restored, or its ALTER TABLE was interrupted, and other tables have to follow; run CHECK TABLE on it, and write again");
         }
         TableDescription whole = table.description();
-        TableRules keys =
-                new TableRules(List.of(), table.rules().packed(), List.of(), List.of(), List.of(), 0, null, null);
+        TableRules keys = new TableRules(
+                List.of(),
+                table.rules().packed(),
+                List.of(),
+                table.rules().declarations(),
+                List.of(),
+                List.of(),
+                0,
+                table.rules().childVersion(),
+                null,
+                null);
         SqlTable withKeys = binding.of(new TableDescription(
                 table.definition().withSchema(keys.in(table.definition().schema())),
                 whole.status(),

@@ -2,12 +2,15 @@ package io.partita.planner.bind.context;
 
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.session.Execution.Warning;
@@ -195,8 +198,23 @@ public record Binding(
 
     /** Warns that a statement or clause of another database has nothing to act on. */
     public void warnWithoutEffect(String words) {
-        warnings.add(new Warning(
-                Warning.WITHOUT_EFFECT,
-                words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita"));
+        warnings.add(new Warning(Warning.WITHOUT_EFFECT, withoutEffect(words)));
+    }
+
+    /** The same with what follows from that. */
+    public void warnWithoutEffect(String words, String reason) {
+        warnings.add(new Warning(Warning.WITHOUT_EFFECT, withoutEffect(words) + ": " + reason));
+    }
+
+    private static String withoutEffect(String words) {
+        return words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita";
+    }
+
+    /** Refuses something that PostgreSQL has. The dialect sql keeps the code with which a release has refused it. */
+    public QueryException unsupported(QueryErrorCode released, String message, Position position) {
+        return new QueryException(
+                options.dialect().has(Meaning.UNSUPPORTED_STATE) ? QueryErrorCode.NOT_SUPPORTED : released,
+                message,
+                position);
     }
 }

@@ -15,6 +15,10 @@ public final class BindingRefusals {
         return new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, what + " not supported yet", position);
     }
 
+    public static QueryException unsupported(String message, Position position) {
+        return new QueryException(QueryErrorCode.NOT_SUPPORTED, message, position);
+    }
+
     public static QueryException invalid(String message, Position position) {
         return new QueryException(QueryErrorCode.INVALID_STATEMENT, message, position);
     }

@@ -16,7 +16,10 @@ import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableTraits;
@@ -27,11 +30,15 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -41,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 final class ColumnAlterations {
     private final TableDraft draft;
     private final ColumnBinder binder;
+    private final GeneratedColumns generated;
     private final ConstraintAlterations constraints;
     private final IndexAlterations indexes;
 
@@ -50,6 +58,7 @@ final class ColumnAlterations {
     ColumnAlterations(TableDraft draft, ConstraintAlterations constraints, IndexAlterations indexes) {
         this.draft = draft;
         this.binder = new ColumnBinder(draft.binding);
+        this.generated = new GeneratedColumns(draft);
         this.constraints = constraints;
         this.indexes = indexes;
     }
@@ -61,12 +70,16 @@ final class ColumnAlterations {
         Slot slot = new Slot(binder.bind(column), former == null ? null : former.origin);
         draft.columns.add(slot);
         column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
-        slot.becomesRequired = column.notNull() && draft.isSqlTable();
+        slot.userType = ResolvedType.of(column.type(), draft.binding).user();
+        if (slot.filled == null && slot.definition.byDefault() instanceof ColumnDefault.Value ofDomain) {
+            slot.filled = DefaultBinder.bind(ofDomain, draft.binding.catalog(), draft.binding.options());
+        }
+        slot.becomesRequired = slot.isRequired() && draft.isSqlTable();
         takeClauses(slot, column);
         return slot;
     }
 
-    private void checkFree(Identifier name) {
+    void checkFree(Identifier name) {
         if (draft.slot(name.text()).isPresent()
                 || (draft.before != null
                         && draft.isSqlTable()
@@ -80,6 +93,7 @@ final class ColumnAlterations {
     }
 
     private void takeClauses(Slot slot, ColumnDeclaration column) {
+        column.defaultValue().ifPresent(value -> binder.checkLabels(slot, value.position()));
         column.identity().ifPresent(identity -> addIdentity(slot, identity));
         column.collations().forEach(collation -> draft.binding.warnWithoutEffect(collation.text()));
         draft.stamped.remove(slot.name());
@@ -105,6 +119,10 @@ final class ColumnAlterations {
     }
 
     private void finish(Slot slot, ColumnDeclaration column, Optional<Alteration.Place> place) {
+        generated.declare(column);
+        if (column.generated().isPresent()) {
+            constraints.rebuildThoseOf(slot.name());
+        }
         place.ifPresent(given -> {
             draft.columns.remove(slot);
             draft.columns.add(
@@ -155,6 +173,10 @@ final class ColumnAlterations {
         }
         if (!isDeclaredAgain) {
             checkUnused(slot, drop.column());
+            if (!drop.cascades()) {
+                generated.requireUnread(slot, drop.position());
+            }
+            generated.reading(slot).forEach(reader -> drop(reader, drop.position()));
             constraints.dropThoseOf(slot.name(), drop.cascades(), drop.position());
             indexes.dropThoseOf(slot.name());
             if (!draft.isSqlTable()) {
@@ -170,6 +192,11 @@ final class ColumnAlterations {
         draft.stamped.remove(slot.name());
         draft.columns.remove(slot);
         dropped.put(slot.name(), slot);
+    }
+
+    /** Drops a column with all that depends on it, unless it is gone already. */
+    void drop(Slot slot, Position position) {
+        drop(new Alteration.DropColumn(true, new Identifier(slot.name(), true, position), true, position), false);
     }
 
     /** Expiry names a column by its text, and does not follow it. */
@@ -203,6 +230,7 @@ final class ColumnAlterations {
         UnaryOperator<String> names = each -> each.equals(former) ? name.text() : each;
         draft.key = draft.key.stream().map(names).toList();
         draft.stamped.replaceAll(names);
+        draft.editRules(text -> RuleText.following(text, names));
         constraints.follow(names);
         indexes.follow(names);
     }
@@ -210,10 +238,17 @@ final class ColumnAlterations {
     void changeType(Identifier column, TypeName type, Optional<Expression> using) {
         Slot slot = draft.existing(column);
         ColumnDefinition old = slot.definition;
-        ColumnDefinition changed = binder.retyped(old, type);
+        ResolvedType resolved = ResolvedType.of(type, draft.binding);
+        ColumnDefinition changed = binder.retyped(
+                resolved.user() instanceof Domain domain && domain.isRequired()
+                        ? old.withNullability(Nullability.NOT_NULL)
+                        : old,
+                resolved.builtIn());
+        boolean keepsUserType = Objects.equals(slot.userType, resolved.user());
+        slot.userType = resolved.user();
         boolean getsZone = TypeNames.ofColumn(changed, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(old.typeName()) != SqlType.TIMESTAMPTZ;
-        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone) {
+        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone && keepsUserType) {
             slot.definition = changed;
             return;
         } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
@@ -225,7 +260,9 @@ final class ColumnAlterations {
         } else if (old.byDefault() instanceof ColumnDefault.Value value) {
             binder.checkDefault(old, changed, value, type.position());
         }
+        generated.requireUnread(slot, column.position());
         slot.definition = changed;
+        binder.checkLabels(slot, type.position());
         ExpressionBinder values =
                 new ExpressionBinder(draft.binding.fixed(), new ColumnScope(draft.name, draft.before.columns()));
         slot.computed = using.map(values::bind)
@@ -256,6 +293,7 @@ final class ColumnAlterations {
             dropIdentity(slot);
             slot.definition = slot.definition.withDefault(null);
         }
+        slot.generated = null;
         changeType(name, column.type(), Optional.empty());
         setNotNull(name, column.notNull() || column.identity().isPresent() || draft.key.contains(slot.name()));
         slot.definition = slot.definition.withComment(declared.comment());
@@ -275,6 +313,7 @@ final class ColumnAlterations {
         }
         slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
                 .orElseGet(() -> slot.definition.withDefault(null));
+        value.ifPresent(given -> binder.checkLabels(slot, given.position()));
     }
 
     void setNotNull(Identifier column, boolean notNull) {
@@ -304,6 +343,12 @@ final class ColumnAlterations {
         if (slot.definition.type() != AttributeType.N || slot.definition.byDefault() instanceof ColumnDefault.Value) {
             throw Refusal.invalid(
                     "an identity column has a type of numbers, such as BIGINT, and no DEFAULT", identity.position());
+        } else if (identity().isPresent()
+                && identity.generation() == Statement.Generation.BY_DEFAULT
+                && slot.definition.byDefault() == null
+                && draft.binding.has(Meaning.WIDER_DEFINITIONS)) {
+            addSerial(slot, identity);
+            return;
         } else if (identity().isPresent()) {
             throw Refusal.invalid("a table has at most one identity column", identity.position());
         }
@@ -316,6 +361,29 @@ final class ColumnAlterations {
         if (identity.generation() == Statement.Generation.AUTO_INCREMENT) {
             draft.options.put(TableTraits.AUTO_INCREMENT_TAG, "true");
         }
+    }
+
+    /** A further SERIAL column is what PostgreSQL makes of each: a default that draws from a sequence of the table. */
+    private void addSerial(Slot slot, Statement.Identity identity) {
+        String stem = identity.numbering()
+                .name()
+                .map(Identifier::text)
+                .orElse(draft.name + "_" + slot.name() + "_seq")
+                .toLowerCase(Locale.ROOT);
+        String name = stem;
+        for (int number = 1; draft.binding.catalog().sequences().find(name) != null; number++) {
+            name = stem + number;
+        }
+        draft.preceding.add(new Plan.CreatingSequence(SequenceBinder.sequence(name, identity.numbering()), true));
+        draft.sequences.add(name);
+        Position position = identity.position();
+        Expression next = Expression.FunctionCall.of(
+                new Identifier("NEXTVAL", false, position),
+                List.of(new Expression.StringLiteral(name, position)),
+                position);
+        slot.filled = slot.origin == null ? binder.value(next) : null;
+        slot.becomesRequired |= !slot.isRequired();
+        slot.definition = binder.withDefault(slot.definition.withNullability(Nullability.NOT_NULL), next);
     }
 
     private void dropIdentity(Slot slot) {

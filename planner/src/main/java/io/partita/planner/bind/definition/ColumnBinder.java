@@ -12,8 +12,11 @@ import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.DialectBinder;
+import io.partita.planner.bind.expression.EnumOperands;
+import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -22,6 +25,8 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.time.Instant;
@@ -42,12 +47,16 @@ final class ColumnBinder {
 
     /** The column without its identity, which needs a sequence. */
     ColumnDefinition bind(ColumnDeclaration column) {
+        ResolvedType type = ResolvedType.of(column.type(), binding);
+        Domain domain = type.user() instanceof Domain own ? own : null;
         ColumnDefinition definition = new ColumnDefinition(
                 column.name().text(),
-                stored(column.type()),
-                KnownAttributeTypes.text(column.type()),
-                column.notNull() ? Nullability.NOT_NULL : Nullability.NULLABLE,
-                null,
+                stored(type.builtIn()),
+                KnownAttributeTypes.text(type.builtIn()),
+                column.notNull() || (domain != null && domain.isRequired())
+                        ? Nullability.NOT_NULL
+                        : Nullability.NULLABLE,
+                domain == null || domain.byDefault() == null ? null : new ColumnDefault.Value(domain.byDefault()),
                 column.comment().filter(text -> !text.isEmpty()).orElse(null));
         return column.defaultValue()
                 .map(value -> withDefault(definition, value))
@@ -95,7 +104,10 @@ final class ColumnBinder {
 
     /** The column with a default, which is tried now so that no INSERT fails of it. */
     ColumnDefinition withDefault(ColumnDefinition column, Expression value) {
-        String text = StatementFormatter.formatOperand(new DialectBinder(binding, null).stored(value));
+        String text = TypesInRules.withoutUserTypes(
+                StatementFormatter.formatOperand(new DialectBinder(binding, null).stored(value)),
+                binding,
+                value.position());
         if (text.length() > LONGEST_DEFAULT) {
             throw Refusal.invalid("a DEFAULT has at most " + LONGEST_DEFAULT + " characters", value.position());
         }
@@ -114,6 +126,19 @@ final class ColumnBinder {
             }
         } catch (QueryException unfit) {
             throw new QueryException(unfit.code(), "this cannot be the DEFAULT: " + unfit.getMessage(), position);
+        }
+    }
+
+    /** Tries the default of a column on the labels of its enum. */
+    void checkLabels(TableDraft.Slot slot, Position position) {
+        if (slot.userType instanceof EnumType type
+                && slot.definition.byDefault() instanceof ColumnDefault.Value byDefault) {
+            Scalar bound = DefaultBinder.bind(byDefault, binding.catalog(), binding.options());
+            AttributeValue value = bound.isConstant() ? bound.evaluate(Row.EMPTY, KeyPart.arguments()) : null;
+            if (Truth.isKnown(value)) {
+                EnumOperands.require(
+                        type, ColumnRules.ofDeclared(slot.definition).assign(value, KeyPart.arguments()), position);
+            }
         }
     }
 

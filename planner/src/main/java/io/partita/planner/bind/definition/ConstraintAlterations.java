@@ -8,6 +8,7 @@ import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.TableKeys;
@@ -18,8 +19,10 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +79,18 @@ final class ConstraintAlterations {
 
     void add(ConstraintClause clause) {
         ConstraintClause.Rule rule = clause.rule();
+        if (clause.timing() == ConstraintClause.Timing.INITIALLY_DEFERRED
+                && !(rule instanceof ConstraintClause.References)) {
+            if (!draft.binding.has(Meaning.WIDER_DEFINITIONS)) {
+                throw new QueryException(
+                        QueryErrorCode.SYNTAX,
+                        "only a foreign key can be deferred; leave out INITIALLY DEFERRED",
+                        clause.position());
+            }
+            draft.binding.warnWithoutEffect(
+                    "INITIALLY DEFERRED",
+                    "only a foreign key waits for the commit, and this constraint is checked when each statement ends");
+        }
         if (rule instanceof ConstraintClause.Primary primary) {
             addKey(clause, primary.columns());
             return;
@@ -92,7 +107,8 @@ final class ConstraintAlterations {
                             0,
                             columns.stream().map(RuleText::ofName).toList(),
                             null,
-                            false),
+                            false,
+                            unique.nullsAreEqual()),
                     true,
                     clause.position());
         } else if (rule instanceof ConstraintClause.Check check) {
@@ -123,7 +139,8 @@ final class ConstraintAlterations {
                         index.where()
                                 .map(where -> draft.text(where, true, true))
                                 .orElse(null),
-                        true),
+                        true,
+                        index.nullsAreEqual()),
                 true,
                 index.position());
     }
@@ -247,6 +264,8 @@ final class ConstraintAlterations {
                 referenced,
                 rule.onDelete(),
                 rule.onUpdate(),
+                rule.matchesFull(),
+                clause.timing(),
                 true,
                 false);
         checkTypes(key, draft.scope(), parent.scope(), clause.position());
@@ -411,31 +430,63 @@ final class ConstraintAlterations {
         }
     }
 
-    /** Follows renamed columns. */
+    /** Lets the foreign keys follow renamed columns. */
     void follow(UnaryOperator<String> names) {
-        draft.constraints.replaceAll(constraint -> {
-            if (constraint instanceof TableConstraint.Unique unique) {
-                return new TableConstraint.Unique(
-                        unique.name(),
-                        unique.isEnforced(),
-                        unique.id(),
-                        unique.parts().stream()
-                                .map(part -> RuleText.following(part, names))
-                                .toList(),
-                        RuleText.following(unique.condition(), names),
-                        unique.isIndex());
-            } else if (constraint instanceof ForeignKey key) {
-                return key.from(key.columns().stream().map(names).toList(), key.hasLinks())
+        draft.constraints.replaceAll(constraint -> constraint instanceof ForeignKey key
+                ? key.from(key.columns().stream().map(names).toList(), key.hasLinks())
                         .to(
                                 key.parent(),
                                 key.parent().equals(draft.name)
                                         ? key.referenced().stream().map(names).toList()
-                                        : key.referenced());
-            }
-            return new TableConstraint.Check(
-                    constraint.name(),
-                    constraint.isEnforced(),
-                    RuleText.following(((TableConstraint.Check) constraint).condition(), names));
-        });
+                                        : key.referenced())
+                : constraint);
+    }
+
+    private TableConstraint existing(Identifier written) {
+        String name = find(written);
+        return draft.constraints.stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> unknown(written.text(), written.position()));
+    }
+
+    void setTiming(Alteration.SetTiming set) {
+        if (!(existing(set.constraint()) instanceof ForeignKey key)) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "only a foreign key can be deferred",
+                    set.constraint().position());
+        }
+        Collections.replaceAll(draft.constraints, key, key.withTiming(set.timing()));
+    }
+
+    /** Makes a constraint of a unique index. */
+    void adopt(Alteration.AdoptIndex adopt) {
+        boolean isPlainIndex =
+                find(adopt.index()) == null && indexes.find(adopt.index()).isPresent();
+        if (isPlainIndex
+                || !(existing(adopt.index()) instanceof TableConstraint.Unique unique)
+                || !unique.isIndex()
+                || unique.condition() != null
+                || unique.parts().stream().anyMatch(part -> RuleText.column(part) == null)) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "USING INDEX takes a unique index on columns, without WHERE",
+                    adopt.index().position());
+        }
+        Identifier name = adopt.name().orElse(adopt.index());
+        if (adopt.isPrimary()) {
+            List<Identifier> columns = unique.parts().stream()
+                    .map(part -> new Identifier(RuleText.column(part), true, adopt.position()))
+                    .toList();
+            add(new ConstraintClause(
+                    Optional.of(name), new ConstraintClause.Primary(columns), true, true, adopt.position()));
+            remove(unique.name(), false, adopt.position());
+            return;
+        }
+        Collections.replaceAll(draft.constraints, unique, unique.asConstraint());
+        if (!unique.name().equals(find(name))) {
+            rename(adopt.index(), name);
+        }
     }
 }

@@ -13,14 +13,16 @@ import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,6 +75,7 @@ final class CopyDeclaration {
                         false,
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         List.of(),
                         Optional.empty(),
                         false,
@@ -93,6 +96,7 @@ final class CopyDeclaration {
                 statement.ifNotExists(),
                 statement.table(),
                 declared,
+                List.of(),
                 primary,
                 List.of(),
                 List.of(),
@@ -145,8 +149,12 @@ final class CopyDeclaration {
         Optional<Column> copied = column.table() == null || column.attribute() == null
                 ? Optional.empty()
                 : binding.catalog().table(column.table()).column(column.attribute());
+        UserType user = copied.map(Column::userType).orElse(column.form().enumType());
+        if (user != null) {
+            TypeName named = new TypeName(TypeName.quoted(user.name()), List.of(), position);
+            return user instanceof EnumType && column.type() == SqlType.LIST ? named.array() : named;
+        }
         SqlType computed = column.certainType() == SqlType.INTERVAL ? SqlType.STRING : column.certainType();
-        DeclaredType type = DeclaredType.of(copied.map(Column::declaredType).orElse(computed.sqlName()));
-        return new TypeName(type.name(), type.arguments(), position);
+        return ResolvedType.declared(copied.map(Column::declaredType).orElse(computed.sqlName()), position);
     }
 }

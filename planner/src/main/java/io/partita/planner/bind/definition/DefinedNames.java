@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -99,6 +100,12 @@ public final class DefinedNames {
                 .distinct()
                 .flatMap(other -> ifPermitted(() -> catalog.exactly(other)))
                 .toList();
+    }
+
+    /** All tables that the user may describe, as the catalog knows them. */
+    static Stream<SqlTable> tables(SqlCatalog catalog) {
+        return catalog.tableNames().stream()
+                .flatMap(name -> ifPermitted(() -> catalog.hasTable(name) ? catalog.table(name) : null));
     }
 
     /** Creating a table needs no permission to list or describe the tables of other programs. */

@@ -71,8 +71,15 @@ public final class DefinitionBinder {
                     .writable(check.table().position())
                     .name());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
-            binding.warnWithoutEffect(foreign.text());
-            return new Plan.InOrder(List.of());
+            foreign.reason()
+                    .ifPresentOrElse(
+                            reason -> binding.warnWithoutEffect(foreign.text(), reason),
+                            () -> binding.warnWithoutEffect(foreign.text()));
+            return new Plan.WithoutEffect();
+        } else if (statement instanceof Statement.OfTypes ofTypes) {
+            return new UserTypeBinder(binding).bind(ofTypes);
+        } else if (statement instanceof Statement.SetConstraints set) {
+            return ConstraintModes.bind(set, catalog);
         }
         Plan plan = change(statement);
         plan = plan == null ? SequenceBinder.bind(statement, binding) : plan;
@@ -296,6 +303,19 @@ public final class DefinitionBinder {
             owners = tables.stream()
                     .filter(table -> TableKeys.keyName(table).equalsIgnoreCase(index.text()))
                     .map(TableDefinition::name)
+                    .toList();
+        }
+        if (owners.isEmpty()) {
+            owners = DefinedNames.tables(catalog)
+                    .filter(table -> NameMatch.of(
+                                            index,
+                                            table.rules()
+                                                    .declarations()
+                                                    .idleIndexes()
+                                                    .keySet())
+                                    .found()
+                            != null)
+                    .map(SqlTable::name)
                     .toList();
         }
         if (owners.size() > 1) {

@@ -7,6 +7,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.PendingChange.Follower;
@@ -14,6 +15,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
@@ -21,6 +23,8 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowRewrite;
 import io.partita.planner.model.plan.TableSwitches;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
@@ -57,12 +61,36 @@ final class DraftResult {
                         && draft.indexes.stream().noneMatch(index -> index.key().contains(attribute)));
         draft.constraints.replaceAll(this::numbered);
         markInstants();
+        new GeneratedColumns(draft).check(position);
+        checkTypedRules();
         for (Referrers.Found found : referrers) {
             ColumnScope child = found.child() == null
                     ? draft.scope()
                     : new ColumnScope(found.child().name(), found.child().columns());
             ConstraintAlterations.checkTypes(
                     found.key().to(draft.name, found.referenced()), child, draft.scope(), position);
+        }
+    }
+
+    /** A rule that compares a column with a label that its new enum lacks would fail every write. */
+    private void checkTypedRules() {
+        if (draft.columns.stream().anyMatch(slot -> slot.userType instanceof EnumType && slot.computed != null)) {
+            ColumnScope scope = draft.scope();
+            draft.editRules(text -> {
+                try {
+                    if (text != null) {
+                        RulesBinder.expression(text, scope, draft.binding.catalog());
+                    }
+                    return text;
+                } catch (QueryException unfit) {
+                    throw QueryException.of(
+                            unfit.code(),
+                            "the rule " + text + " of table \"" + draft.name
+                                    + "\" does not fit the new labels; drop it first",
+                            position,
+                            unfit);
+                }
+            });
         }
     }
 
@@ -158,9 +186,11 @@ final class DraftResult {
                 draft.constraints,
                 draft.packed,
                 draft.stamped,
+                draft.declarations(),
                 draft.sequences.stream().distinct().toList(),
                 former.referrers(),
                 draft.lastId(),
+                former.childVersion(),
                 former.guards(),
                 null);
         return rules.in(new TableSchema(
@@ -193,10 +223,7 @@ final class DraftResult {
                 draft.newSequence,
                 draft.indexCapacity,
                 switches);
-        return draft.following.isEmpty()
-                ? change
-                : new Plan.InOrder(Stream.concat(Stream.of(change), draft.following.stream())
-                        .toList());
+        return draft.around(change);
     }
 
     private Map<String, String> keptColumns() {
@@ -267,7 +294,13 @@ final class DraftResult {
                                                 && !(each instanceof TableConstraint.Unique
                                                         && each.id() == TableConstraint.NO_GUARDS))
                                         .map(TableConstraint::name),
-                                Stream.of(draft.keyName()).filter(name -> movesRows()))
+                                Stream.concat(
+                                        Stream.of(draft.keyName()).filter(name -> movesRows()),
+                                        draft.columns.stream()
+                                                        .anyMatch(slot -> slot.userType instanceof Domain
+                                                                && (slot.origin == null || slot.computed != null))
+                                                ? draft.declarations().domainChecks().keySet().stream()
+                                                : Stream.empty()))
                         .collect(Collectors.toSet()),
                 referrers.stream()
                         .flatMap(found -> found.referenced().stream())

@@ -14,7 +14,6 @@ import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
-import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -72,6 +71,9 @@ final class IndexAlterations {
 
     /** Adds an index, and returns its name. */
     String add(IndexDeclaration index, String suffix) {
+        index.name().filter(name -> new IdleIndexes(draft).find(name) != null).ifPresent(name -> {
+            throw taken(name, name.text());
+        });
         index.name()
                 .ifPresent(name -> find(name).ifPresent(other -> {
                     throw taken(name, other.name());
@@ -277,6 +279,7 @@ final class IndexAlterations {
     }
 
     void dropThoseOf(String column) {
+        draft.idleIndexes.values().removeIf(columns -> columns.contains(column));
         thoseOf(column).forEach(index -> remove(index.name()));
     }
 
@@ -319,10 +322,7 @@ final class IndexAlterations {
                 new IndexProjection(
                         index.projection().kind(),
                         index.projection().included().stream().map(names).collect(Collectors.toSet()))));
-        draft.packed.replaceAll((attribute, key) -> new PackedKey(
-                key.parts().stream()
-                        .map(part -> RuleText.following(part, names))
-                        .toList(),
-                RuleText.following(key.condition(), names)));
+        draft.idleIndexes.replaceAll(
+                (name, columns) -> columns.stream().map(names).toList());
     }
 }

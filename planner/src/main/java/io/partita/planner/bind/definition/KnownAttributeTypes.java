@@ -3,6 +3,7 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
@@ -21,16 +22,7 @@ final class KnownAttributeTypes {
 
     /** The known attribute that a name means: exactly or, if it is not quoted, without case. */
     Optional<Column> find(Identifier name) {
-        List<Column> known = columns.get();
-        Optional<Column> exact = known.stream()
-                .filter(column -> column.name().equals(name.text()))
-                .findFirst();
-        if (exact.isPresent() || name.quoted()) {
-            return exact;
-        }
-        return known.stream()
-                .filter(column -> column.name().equalsIgnoreCase(name.text()))
-                .findFirst();
+        return new ColumnScope("", columns.get()).find(name);
     }
 
     /** The type as it is declared: {@code VARCHAR(20)}. */

@@ -3,13 +3,14 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.bind.context.Binding;
-import io.partita.planner.bind.context.Literals;
-import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.GeneratedValue;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RowRules;
@@ -21,7 +22,6 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
-import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the rules that the schema record of a table holds as text. */
@@ -64,17 +65,32 @@ public final class RulesBinder {
         Map<String, Scalar> checks = new TreeMap<>();
         for (TableConstraint constraint : rules.constraints()) {
             if (constraint instanceof TableConstraint.Unique unique && unique.isEnforced()) {
-                uniques.put(unique.name(), binder.key(unique.parts(), unique.condition()));
+                uniques.put(unique.name(), binder.key(unique));
             } else if (constraint instanceof TableConstraint.Check check && check.isEnforced()) {
                 checks.put(check.name(), binder.condition(check.condition()));
+            } else if (constraint instanceof TableConstraint.ForeignKey foreign
+                    && foreign.isEnforced()
+                    && foreign.matchesFull()) {
+                checks.put(
+                        foreign.name(),
+                        binder.condition(allAre(foreign, "NULL") + " OR " + allAre(foreign, "NOT NULL")));
             }
         }
+        rules.declarations().domainChecks().forEach((name, text) -> checks.put(name, binder.condition(text)));
+        Map<String, Scalar> generated = new TreeMap<>();
+        rules.declarations()
+                .generated()
+                .forEach((column, text) -> generated.put(
+                        column,
+                        binder.generated(
+                                text, ColumnRules.of(table.definition()).of(column))));
         return new RowRules(
                 table.name(),
                 new KeyParts(table.primaryKey().stream().map(columns::get).toList(), null),
                 packed,
                 uniques,
                 checks,
+                generated,
                 columns,
                 table.primaryKey().isEmpty() ? rowIds : null);
     }
@@ -85,18 +101,29 @@ public final class RulesBinder {
     }
 
     static Scalar expression(String text, ColumnScope scope, SqlCatalog catalog) {
-        return binder(text, scope, catalog).bind(RuleText.parse(text));
-    }
-
-    private static ExpressionBinder binder(String text, ColumnScope scope, SqlCatalog catalog) {
-        return new ExpressionBinder(
-                new Binding(
-                        RuleText.SELECT + text, catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED),
-                scope);
+        return scope.binder(text, catalog).bind(RuleText.parse(text));
     }
 
     private Scalar condition(String text) {
-        return binder(text, scope, catalog).condition(RuleText.parse(text));
+        return scope.binder(text, catalog).condition(RuleText.parse(text));
+    }
+
+    private static String allAre(TableConstraint.ForeignKey foreign, String state) {
+        return foreign.columns().stream()
+                .map(column -> RuleText.ofName(column) + " IS " + state)
+                .collect(Collectors.joining(" AND "));
+    }
+
+    private Scalar generated(String text, ColumnRule column) {
+        ExpressionBinder binder = scope.binder(text, catalog);
+        return new Scalar.Call(
+                new GeneratedValue(column),
+                List.of(binder.types().asTextOfJson(binder.bind(RuleText.parse(text)), column.type())));
+    }
+
+    private KeyParts key(TableConstraint.Unique unique) {
+        KeyParts plain = key(unique.parts(), unique.condition());
+        return new KeyParts(plain.parts(), plain.condition(), unique.nullsAreEqual());
     }
 
     private KeyParts key(List<String> parts, @Nullable String condition) {
@@ -110,7 +137,7 @@ public final class RulesBinder {
     }
 
     private KeyPart part(String text) {
-        ExpressionBinder binder = binder(text, scope, catalog);
+        ExpressionBinder binder = scope.binder(text, catalog);
         Scalar value = binder.bind(RuleText.parse(text));
         SqlType type = binder.types().of(value);
         boolean isFixed = type.isTemporal() || type == SqlType.BOOLEAN || type.stored() == AttributeType.N;

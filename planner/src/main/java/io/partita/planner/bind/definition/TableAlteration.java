@@ -15,15 +15,20 @@ import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.type.UserType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that change one table: ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX. */
@@ -70,7 +75,9 @@ final class TableAlteration {
                                                                 .name()
                                                                 .text()))
                                                 .isPresent()));
-            } else if (!changeColumn(alterations.get(i)) && !changeConstraint(alterations.get(i))) {
+            } else if (!new IdleIndexes(draft).change(alterations.get(i))
+                    && !changeColumn(alterations.get(i))
+                    && !changeConstraint(alterations.get(i))) {
                 changeTable(alterations.get(i));
             }
         }
@@ -86,7 +93,11 @@ final class TableAlteration {
 
     Plan.Defining bind(Statement.CreateIndex create) {
         if (!create.ifNotExists()
-                || create.index().name().flatMap(indexes::find).isEmpty()) {
+                || (create.index().name().flatMap(indexes::find).isEmpty()
+                        && create.index()
+                                .name()
+                                .map(new IdleIndexes(draft)::find)
+                                .isEmpty())) {
             addIndex(create.index(), create.unique());
         }
         return plan(create.position());
@@ -125,6 +136,28 @@ final class TableAlteration {
                 drop.position());
     }
 
+    /** The plan of a change to each column of some enums or domains. */
+    Plan.Defining changeColumns(
+            Predicate<UserType> types, BiConsumer<TableAlteration, TableDraft.Slot> change, Position position) {
+        draft.columns.stream()
+                .filter(slot -> slot.userType != null && types.test(slot.userType))
+                .toList()
+                .forEach(slot -> change.accept(this, slot));
+        return plan(position);
+    }
+
+    String name() {
+        return draft.name;
+    }
+
+    void renameLabel(TableDraft.Slot slot, EnumFunction.Renaming renaming, Position position) {
+        new LabelRenaming(draft, constraints, renaming).apply(slot, position);
+    }
+
+    void dropColumn(TableDraft.Slot slot, Position position) {
+        columns.drop(slot, position);
+    }
+
     private Plan.Defining plan(Position position) {
         ExpiryRules.check(draft, switches, position);
         return new DraftResult(draft, indexes, position).change(switches);
@@ -145,6 +178,8 @@ final class TableAlteration {
             columns.setNotNull(set.column(), set.notNull());
         } else if (alteration instanceof Alteration.SetIdentity set) {
             columns.setIdentity(set.column(), set.identity());
+        } else if (alteration instanceof Alteration.DropExpression drop) {
+            new GeneratedColumns(draft).dropExpression(drop);
         } else if (alteration instanceof Alteration.RestartIdentity restart) {
             columns.restart(Optional.of(restart.column()), restart.next(), restart.position());
         } else {
@@ -165,6 +200,12 @@ final class TableAlteration {
             constraints.rename(rename.constraint(), rename.name());
         } else if (alteration instanceof Alteration.ValidateConstraint validate) {
             constraints.validate(validate.constraint());
+        } else if (alteration instanceof Alteration.AdoptIndex adopt) {
+            constraints.adopt(adopt);
+        } else if (alteration instanceof Alteration.SetTiming set) {
+            constraints.setTiming(set);
+        } else if (alteration instanceof Alteration.SwitchTriggers change) {
+            draft.options.compute(TableTraits.UNCHECKED_TAG, (tag, old) -> change.enables() ? null : "true");
         } else if (alteration instanceof Alteration.AddIndex add) {
             addIndex(add.index(), false);
         } else if (alteration instanceof Alteration.DropTableIndex drop) {
@@ -177,21 +218,22 @@ final class TableAlteration {
 
     private void changeTable(Alteration alteration) {
         if (alteration instanceof Alteration.SetOptions set) {
+            List<Statement.Option> options = StorageOptions.without(set.options(), draft.binding);
             draft.options.putAll(
-                    TableOptions.tags(set.options(), draft.binding.catalog().capabilities()));
-            OrderedOption.among(set.options()).ifPresent(new TableOrdering(draft, indexes)::set);
+                    TableOptions.tags(options, draft.binding.catalog().capabilities()));
+            OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
             TableSchema sofar = new TableSchema(
                     draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);
-            switches =
-                    SwitchOptions.bind(set.options(), table.withSchema(sofar)).after(switches);
-            if (BillingOptions.areAmong(set.options())) {
-                setCapacity(set.options(), Dimension.TABLE);
+            switches = SwitchOptions.bind(options, table.withSchema(sofar)).after(switches);
+            if (BillingOptions.areAmong(options)) {
+                setCapacity(options, Dimension.TABLE);
             }
         } else if (alteration instanceof Alteration.SetIndexOptions set) {
+            List<Statement.Option> options = StorageOptions.without(set.options(), draft.binding);
             IndexDefinition index = IndexBinder.requireGlobal(
                     existingIndex(set.index()), set.index().position());
-            OrderedOption.among(set.options()).ifPresent(option -> indexes.order(index, option));
-            setCapacity(set.options(), index.name());
+            OrderedOption.among(options).ifPresent(option -> indexes.order(index, option));
+            setCapacity(options, index.name());
         } else if (alteration instanceof Alteration.RenameTo rename) {
             rename(rename.name());
         } else {
@@ -218,13 +260,18 @@ final class TableAlteration {
     }
 
     private void addIndex(IndexDeclaration index, boolean isUnique) {
+        if (index.method().isPresent()) {
+            new IdleIndexes(draft).add(index, isUnique);
+            return;
+        }
+        List<Statement.Option> options = StorageOptions.without(index.options(), draft.binding);
         String name = indexes.add(index, "idx");
         if (isUnique) {
             constraints.addUnique(name, index);
         }
-        if (!index.options().isEmpty()) {
-            CapacityPlan capacity = BillingOptions.bindNew(index.options(), TableKeys.indexName(name), table);
-            BillingOptions.checkScales(capacity, catalog, index.options());
+        if (!options.isEmpty()) {
+            CapacityPlan capacity = BillingOptions.bindNew(options, TableKeys.indexName(name), table);
+            BillingOptions.checkScales(capacity, catalog, options);
             draft.indexCapacity.put(TableKeys.indexName(name), capacity);
         }
     }

@@ -44,6 +44,8 @@ final class TableDeclaration {
 
     private final CreateTable statement;
     private final TableDraft draft;
+    private final List<Statement.Option> options;
+    private final List<LikeClause> likes;
     private final IndexAlterations indexes;
     private final ConstraintAlterations constraints;
     private final ColumnAlterations columns;
@@ -57,27 +59,36 @@ final class TableDeclaration {
         this.columns = new ColumnAlterations(draft, constraints, indexes);
         statement.columns().forEach(column -> clauses.addAll(column.constraints()));
         clauses.addAll(statement.constraints());
+        this.options = StorageOptions.without(statement.options(), binding);
+        this.likes = statement.likes().stream()
+                .map(like -> new LikeClause(like, draft))
+                .toList();
+        likes.forEach(like -> like.key().ifPresent(clauses::add));
     }
 
     /** @param impliesKey whether a table that declares no key may get one */
-    Plan.CreatingTable bind(boolean impliesKey, Plan.@Nullable Filling filling) {
+    Plan.Defining bind(boolean impliesKey, Plan.@Nullable Filling filling) {
         options();
-        statement.columns().forEach(columns::declare);
+        declareColumns();
         statement.following().forEach(option -> take(option, draft, columns));
         key(impliesKey);
-        OrderedOption.among(statement.options()).ifPresent(new TableOrdering(draft, indexes)::set);
+        OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
+        likes.forEach(LikeClause::copyRules);
         // A foreign key may refer to a unique constraint that is written after it.
         clauses.stream()
                 .filter(clause -> !(clause.rule() instanceof ConstraintClause.Primary))
                 .sorted(Comparator.comparing(clause -> clause.rule() instanceof ConstraintClause.References))
                 .forEach(constraints::add);
-        Map<String, List<Statement.Option>> capacities =
-                new LinkedHashMap<>(Map.of(Dimension.TABLE, statement.options()));
+        Map<String, List<Statement.Option>> capacities = new LinkedHashMap<>(Map.of(Dimension.TABLE, options));
         for (IndexDeclaration index : statement.indexes()) {
-            capacities.put(TableKeys.indexName(indexes.add(index, "idx")), index.options());
+            if (index.method().isPresent()) {
+                new IdleIndexes(draft).add(index, false);
+            } else {
+                capacities.put(TableKeys.indexName(indexes.add(index, "idx")), index.options());
+            }
         }
         TableDefinition definition = new DraftResult(draft, indexes, statement.position()).definition();
-        TableSwitches switches = SwitchOptions.bind(statement.options(), definition);
+        TableSwitches switches = SwitchOptions.bind(options, definition);
         ExpiryRules.check(draft, switches, statement.position());
         TableDefinition table = definition.withSettings(
                 TableSettings.DEFAULT.withStream(Objects.requireNonNullElse(switches.stream(), StreamSettings.NONE)));
@@ -87,18 +98,32 @@ final class TableDeclaration {
                     ? table
                     : BillingOptions.after(table, plan, holder.getKey(), holder.getValue());
         }
-        return new Plan.CreatingTable(
+        Plan.Defining plan = new Plan.CreatingTable(
                 table,
                 statement.ifNotExists(),
                 draft.newSequence,
                 Objects.requireNonNullElse(switches.timeToLive(), TimeToLive.NONE),
                 Objects.requireNonNullElse(switches.recoveryDays(), 0),
                 filling);
+        return draft.preceding.isEmpty() || draft.binding.catalog().hasTable(draft.name) ? plan : draft.around(plan);
+    }
+
+    private void declareColumns() {
+        for (int place = 0; place <= statement.columns().size(); place++) {
+            for (LikeClause like : likes) {
+                if (like.place() == place) {
+                    like.copyColumns(columns);
+                }
+            }
+            if (place < statement.columns().size()) {
+                columns.declare(statement.columns().get(place));
+            }
+        }
+        statement.columns().forEach(new GeneratedColumns(draft)::declare);
     }
 
     private void options() {
-        draft.options.putAll(
-                TableOptions.tags(statement.options(), draft.binding.catalog().capabilities()));
+        draft.options.putAll(TableOptions.tags(options, draft.binding.catalog().capabilities()));
         draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
@@ -191,7 +216,7 @@ final class TableDeclaration {
                         columnsThat(slot -> slot.definition.byDefault() instanceof ColumnDefault.Identity),
                         columnsThat(slot -> slot.name().equalsIgnoreCase("id")))
                 .flatMap(Function.identity())
-                .filter(key -> key.stream().allMatch(Slot::isPlain))
+                .filter(key -> key.stream().allMatch(slot -> slot.isPlain() && slot.generated == null))
                 .findFirst()
                 .orElseGet(() -> draft.keepsRules()
                         ? List.of()

@@ -10,6 +10,7 @@ import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
@@ -18,6 +19,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableColumns;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RuleText;
@@ -29,6 +31,7 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -38,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,6 +61,7 @@ final class TableDraft {
     final Map<String, String> options = new HashMap<>();
     final List<String> stamped = new ArrayList<>();
     final List<String> sequences = new ArrayList<>();
+    final Map<String, List<String>> idleIndexes = new HashMap<>();
     final Map<String, CapacityPlan> indexCapacity = new HashMap<>();
 
     /** The constraints that existing rows must keep, and those whose guards are built again. */
@@ -66,6 +71,9 @@ final class TableDraft {
 
     /** The foreign keys of other tables that go. */
     final List<PendingChange.Follower> dropped = new ArrayList<>();
+
+    /** The sequences of further SERIAL columns, which are created first. */
+    final List<Plan.Defining> preceding = new ArrayList<>();
 
     /** What follows the change of the table. */
     final List<Plan.Defining> following = new ArrayList<>();
@@ -111,6 +119,14 @@ final class TableDraft {
         /** For the rows that lack a new column. */
         @Nullable
         Scalar filled;
+
+        /** Its enum or domain, or the enum of its elements. */
+        @Nullable
+        UserType userType;
+
+        /** The expression of a generated column. */
+        @Nullable
+        String generated;
 
         boolean becomesRequired;
 
@@ -164,6 +180,11 @@ final class TableDraft {
         packed.putAll(rules.packed());
         options.putAll(definition.schema().options());
         stamped.addAll(rules.stamped());
+        idleIndexes.putAll(rules.declarations().idleIndexes());
+        for (Slot slot : columns) {
+            slot.userType = rules.declarations().types().get(slot.name());
+            slot.generated = rules.declarations().generated().get(slot.name());
+        }
         sequences.addAll(rules.sequences());
         comment = definition.comment();
         key = table.primaryKey();
@@ -243,8 +264,14 @@ final class TableDraft {
                 : before.definition().key();
         return new ColumnScope(
                 name,
-                TableColumns.of(new TableDefinition(
-                        name, any, columns.stream().map(slot -> slot.definition).toList(), indexes, Map.of())));
+                TableColumns.of(
+                        new TableDefinition(
+                                name,
+                                any,
+                                columns.stream().map(slot -> slot.definition).toList(),
+                                indexes,
+                                Map.of()),
+                        declarations()));
     }
 
     /**
@@ -262,7 +289,10 @@ final class TableDraft {
                             + (isStored ? " or read the clock" : ""),
                     expression.position());
         }
-        return RuleText.renamed(StatementFormatter.format(binder.dialect().stored(expression)), scope::name);
+        return RuleText.renamed(
+                TypesInRules.withoutUserTypes(
+                        StatementFormatter.format(binder.dialect().stored(expression)), binding, expression.position()),
+                scope::name);
     }
 
     private static boolean varies(Scalar scalar, boolean withTime) {
@@ -270,6 +300,36 @@ final class TableDraft {
                 || (scalar instanceof Scalar.Call call
                         && (!call.function().isDeterministic()
                                 || call.operands().stream().anyMatch(operand -> varies(operand, withTime))));
+    }
+
+    Declarations declarations() {
+        return new Declarations(
+                columns.stream()
+                        .filter(slot -> slot.userType != null)
+                        .collect(Collectors.toMap(Slot::name, slot -> slot.userType)),
+                columns.stream()
+                        .filter(slot -> slot.generated != null)
+                        .collect(Collectors.toMap(Slot::name, slot -> slot.generated)),
+                idleIndexes);
+    }
+
+    /** Changes the text of each expression over its columns. The edit gives null for null. */
+    void editRules(UnaryOperator<@Nullable String> edit) {
+        constraints.replaceAll(each -> each instanceof TableConstraint.Check check
+                ? new TableConstraint.Check(check.name(), check.isEnforced(), edit.apply(check.condition()))
+                : each instanceof TableConstraint.Unique unique ? unique.edited(edit) : each);
+        packed.replaceAll((attribute, each) ->
+                new PackedKey(each.parts().stream().map(edit).toList(), edit.apply(each.condition())));
+        columns.forEach(slot -> slot.generated = edit.apply(slot.generated));
+    }
+
+    /** The plan of the table, with what precedes and follows it. */
+    Plan.Defining around(Plan.Defining plan) {
+        return preceding.isEmpty() && following.isEmpty()
+                ? plan
+                : new Plan.InOrder(Stream.of(preceding, List.of(plan), following)
+                        .flatMap(List::stream)
+                        .toList());
     }
 
     String keyName() {
@@ -280,6 +340,7 @@ final class TableDraft {
     List<String> partNames() {
         return Stream.of(
                         constraints.stream().map(TableConstraint::name),
+                        idleIndexes.keySet().stream(),
                         indexes.stream().map(IndexDefinition::name))
                 .flatMap(Function.identity())
                 .distinct()

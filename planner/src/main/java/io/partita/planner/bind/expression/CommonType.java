@@ -118,6 +118,10 @@ public final class CommonType {
         List<Scalar> results = places.stream().map(operands::get).toList();
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
+        Scalar ofEnum = isExtreme ? types.enums().extreme(function, operands) : null;
+        if (ofEnum != null) {
+            return ofEnum;
+        }
         SqlType type = isExtreme ? comparedAs(results) : stated(results, types);
         if (type == SqlType.JSON
                 || results.stream().anyMatch(result -> types.origin(result) == ValueOrigin.JSON_MEMBER)) {

@@ -11,6 +11,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
@@ -62,7 +63,16 @@ public final class ComparedOperands {
                         expressions::isInstant);
     }
 
+    /** The same as {@link #of} for an operator that asks which value is less. */
+    List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) {
+        return types.enums().ordered(of(written, bound), types.enums().among(bound));
+    }
+
     public List<Scalar> of(List<Expression> written, List<Scalar> bound) {
+        EnumType enumType = types.enums().among(bound);
+        if (enumType != null && bound.stream().noneMatch(each -> types.of(each) == SqlType.LIST)) {
+            return types.enums().compared(enumType, written, bound, expressions.binding());
+        }
         boolean hasText = bound.stream()
                 .anyMatch(each ->
                         !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));

@@ -118,6 +118,8 @@ final class PredicateBinder {
         if (isOrdering(comparison.operator())) {
             checkOrdered(comparison.operator().symbol(), writtenLeft, left);
             checkOrdered(comparison.operator().symbol(), writtenRight, right);
+            return new Scalar.Call(
+                    function, expressions.compared().inOrder(List.of(writtenLeft, writtenRight), List.of(left, right)));
         }
         return new Scalar.Call(
                 function, expressions.compared().of(List.of(writtenLeft, writtenRight), List.of(left, right)));
@@ -192,7 +194,7 @@ final class PredicateBinder {
 
     private Scalar between(Between between, List<Scalar> operands) {
         List<Scalar> compared =
-                expressions.compared().of(List.of(between.operand(), between.low(), between.high()), operands);
+                expressions.compared().inOrder(List.of(between.operand(), between.low(), between.high()), operands);
         Scalar ordered = new Scalar.Call(ScalarFunctions.BETWEEN, compared);
         if (!between.symmetric()) {
             return ordered;

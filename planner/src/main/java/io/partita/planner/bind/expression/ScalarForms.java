@@ -4,6 +4,8 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.DomainCheck;
+import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
@@ -17,6 +19,8 @@ import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the {@link ValueForm} of a scalar from those of its operands, by PostgreSQL's rules. */
@@ -57,7 +61,9 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
             return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
-        } else if (function instanceof SourceName || function == Coercion.NUMBER) {
+        } else if (function instanceof EnumFunction ofEnum) {
+            return ofEnum.kind() == EnumFunction.Kind.ORDER ? ValueForm.NONE : ValueForm.of(ofEnum.type());
+        } else if (function instanceof SourceName || function instanceof DomainCheck || function == Coercion.NUMBER) {
             return operand.apply(0);
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
             return new ValueForm(SqlType.STRING, number(cast, 2));
@@ -65,6 +71,16 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         return switch (function instanceof ScalarFunctions operator ? operator.name() : function.symbol()) {
             case "PLUS", "MINUS", "REMAINDER", "BITAND", "BITOR", "BITXOR" ->
                 operand.apply(0).beside(operand.apply(1));
+            case "STEP" ->
+                Stream.of(operand.apply(0).nested(), scope == null ? ValueForm.NONE : scope.form(call))
+                        .filter(form -> !form.equals(ValueForm.NONE))
+                        .findFirst()
+                        .orElseGet(() -> ValueForm.of(types.of(call)));
+            case "LIST" ->
+                IntStream.range(0, call.operands().size())
+                        .mapToObj(operand)
+                        .reduce(ValueForm.NONE, ValueForm::beside)
+                        .nested();
             case "TIMES" -> operand.apply(0).times(operand.apply(1));
             case "NEGATE", "NULLIF", "ABS", "BITNOT" -> operand.apply(0);
             case "ROUND", "TRUNCATE" -> ValueForm.decimal(number(call, 1));
@@ -91,7 +107,9 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
 
     /** The form of an aggregate or a window function, if it says more than the type. */
     public ValueForm of(WindowFunction function, List<Scalar> operands) {
-        if (function == AggregateFunction.SUM) {
+        if (function == AggregateFunction.ARRAY_AGG) {
+            return of(operands.get(0)).nested();
+        } else if (function == AggregateFunction.SUM) {
             ValueForm term = of(operands.get(0));
             return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());
         }

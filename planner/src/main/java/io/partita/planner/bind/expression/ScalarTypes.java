@@ -27,6 +27,10 @@ public final class ScalarTypes {
         this.scope = scope;
     }
 
+    public EnumOperands enums() {
+        return new EnumOperands(this);
+    }
+
     public SqlType of(Scalar scalar) {
         if (scalar instanceof Scalar.Constant constant) {
             if (constant.type() == SqlType.TIMESTAMP) {

@@ -175,7 +175,9 @@ public final class TimeComparison {
     /** What the value is sorted by. */
     public Scalar ordered(Scalar value) {
         SqlType type = types.of(value);
-        return hasOwnOrder(type) ? call(ScalarFunctions.TIME_ORDER, types.named(value), type) : flag(value);
+        return hasOwnOrder(type)
+                ? call(ScalarFunctions.TIME_ORDER, types.named(value), type)
+                : types.enums().ordered(flag(value));
     }
 
     /** The value in the one form that all have which name the same time, as groups and distinct rows need it. */
@@ -196,7 +198,7 @@ public final class TimeComparison {
     /** The value as MIN and MAX compare it, and NULL for data that is no date or time. */
     public Scalar known(Scalar value) {
         if (!isTime(value)) {
-            return flag(value);
+            return types.enums().ordered(flag(value));
         }
         Scalar formed = formed(value);
         if (formed == value || !(formed instanceof Scalar.Call call)) {
@@ -222,9 +224,11 @@ public final class TimeComparison {
     }
 
     /** The result of an aggregate. MIN and MAX compare timestamps in a form that results do not show. */
-    public Scalar aggregated(WindowFunction function, Scalar result) {
+    public Scalar aggregated(WindowFunction function, List<Scalar> operands, Scalar result) {
         boolean isExtreme = function == AggregateFunction.MIN || function == AggregateFunction.MAX;
-        return isExtreme && types.of(result).isTimestamp() ? formed(result) : result;
+        return isExtreme && types.of(result).isTimestamp()
+                ? formed(result)
+                : types.enums().aggregated(function, operands, result);
     }
 
     public List<Scalar> formed(List<Scalar> values) {
@@ -235,7 +239,9 @@ public final class TimeComparison {
     public List<SortTerm> terms(List<SortTerm> terms, boolean ofDistinct) {
         return terms.stream()
                 .map(term -> new SortTerm(
-                        ofDistinct ? sortKey(formed(term.value()), types.of(term.value())) : ordered(term.value()),
+                        ofDistinct
+                                ? sortKey(types.enums().ordered(formed(term.value())), types.of(term.value()))
+                                : ordered(term.value()),
                         term.ascending(),
                         term.nullsFirst()))
                 .toList();

@@ -206,6 +206,7 @@ final class GroupBinder {
                 .comparison()
                 .aggregated(
                         function,
+                        bound.operands(),
                         scope.field(
                                 bound,
                                 () -> new BoundField.Grouped(keys.size() + column),

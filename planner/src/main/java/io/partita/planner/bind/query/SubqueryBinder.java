@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
+import java.util.Objects;
 
 /** Subqueries within expressions: each becomes a field of the SELECT that it stands in. */
 final class SubqueryBinder {
@@ -63,7 +64,9 @@ final class SubqueryBinder {
     private Scalar quantified(Expression.Quantified quantified) {
         Scalar operand = expressions.bind(quantified.left());
         BoundRelation.Query query = query(quantified.query(), 1, quantified.position());
-        TimeComparison.WithQuery compared = expressions.compared().withQuery(List.of(operand), query);
+        TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
+                expressions.types().enums().ordered(operand, query),
+                () -> expressions.compared().withQuery(List.of(operand), query));
         return scope.field(
                 new BoundField.Quantified(
                         compared.operands().get(0),

@@ -89,7 +89,9 @@ final class WindowBinder {
         SqlType type = variant instanceof AggregateFunction aggregate
                 ? groups.type(aggregate, operands)
                 : groups.type((RankingFunction) function.function(), operands);
-        return expressions.comparison().aggregated(variant, add(new WindowKey(partition, order, bound), type, call));
+        return expressions
+                .comparison()
+                .aggregated(variant, operands, add(new WindowKey(partition, order, bound), type, call));
     }
 
     private static void checkFunction(FunctionCall call, AggregateNames.Named function) {

@@ -189,8 +189,9 @@ public final class TableScope implements Scope {
 
     @Override
     public ValueForm form(Scalar leaf) {
-        String attribute = attribute(leaf);
-        return attribute == null ? ValueForm.NONE : table.form(attribute);
+        return leaf instanceof Scalar.Attribute attribute
+                ? table.form(attribute.path().attribute())
+                : ValueForm.NONE;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Statement.SetClause;
 import io.partita.parser.syntax.Statement.UpdateClause;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.table.TableScope;
@@ -19,6 +20,7 @@ import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
@@ -102,8 +104,15 @@ final class AssignmentBinder {
                 && one.steps().subList(0, common).equals(two.steps().subList(0, common));
     }
 
+    private boolean isGenerated(Path path) {
+        return table.rules().declarations().generated().containsKey(path.attribute());
+    }
+
     private Assignment remove(RemoveClause clause) {
         Path path = path(clause.path(), Use.REMOVED);
+        if (isGenerated(path)) {
+            throw RowRules.takesNoValue(path.attribute(), clause.position());
+        }
         if (path.steps().isEmpty() && columns.of(path.attribute()).isRequired()) {
             throw BindingRefusals.at(columns.of(path.attribute()).missing(), clause.position());
         }
@@ -112,6 +121,14 @@ final class AssignmentBinder {
 
     private Assignment set(SetClause clause) {
         Path path = path(clause.path(), Use.ASSIGNED);
+        if (isGenerated(path)) {
+            if (!DefaultBinder.isKeyword(clause.value())) {
+                throw RowRules.takesNoValue(path.attribute(), clause.position());
+            }
+            // The write computes the value again.
+            return new WritePlan.Remove(path);
+        }
+        EnumOperands.requireLabel(table, path.attribute(), clause.value());
         if (path.steps().isEmpty()) {
             IdentityColumn identity = IdentityColumn.of(table.description().definition());
             if (identity != null

@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -59,14 +60,24 @@ final class ConflictScope extends ForwardingScope {
 
     @Override
     public SqlType type(Scalar leaf) {
+        return table.type(asAttribute(leaf));
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return table.form(asAttribute(leaf));
+    }
+
+    /** A member of EXCLUDED has the type of its column. */
+    private static Scalar asAttribute(Scalar leaf) {
         if (leaf instanceof Scalar.Call step
                 && step.operands().size() == 2
                 && step.operands().get(0).equals(ROW)
                 && step.operands().get(1) instanceof Scalar.Constant constant
                 && constant.value() instanceof AttributeValue.StringValue name) {
-            return table.type(new Scalar.Attribute(Path.of(name.value())));
+            return new Scalar.Attribute(Path.of(name.value()));
         }
-        return table.type(leaf);
+        return leaf;
     }
 
     @Override

@@ -21,6 +21,8 @@ public record CopyBinder(Binding binding) {
         List<String> columns = copy.columns().isEmpty()
                 ? table.definition().columns().stream()
                         .map(ColumnDefinition::name)
+                        .filter(name ->
+                                !table.rules().declarations().generated().containsKey(name))
                         .toList()
                 : copy.columns().stream()
                         .map(name -> scope.attribute(name, Use.ASSIGNED))

@@ -18,6 +18,7 @@ import io.partita.parser.syntax.Statement.InsertValue;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
@@ -30,6 +31,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -244,6 +246,11 @@ public final class InsertBinder {
             if (DefaultBinder.isKeyword(row.get(i))) {
                 continue;
             }
+            if (table.rules().declarations().generated().containsKey(name)
+                    && !(row.get(i) instanceof Expression.Parameter)) {
+                throw RowRules.takesNoValue(name, row.get(i).position());
+            }
+            EnumOperands.requireLabel(table, name, row.get(i));
             Scalar value = values.bindValue(row.get(i));
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);

@@ -157,7 +157,8 @@ final class ChangeInPlace {
                 .map(IndexDefinition::name)
                 .toList();
         boolean dropsGuards = keepsGuards && target.rules().guards() == null;
-        boolean isRenamedChild = !target.name().equals(before.name())
+        boolean announces = (!target.name().equals(before.name())
+                        || target.rules().version() > before.rules().version())
                 && !RelatedTables.parents(target.rules(), target.name()).isEmpty();
         return new Steps(
                 true,
@@ -167,7 +168,7 @@ final class ChangeInPlace {
                 conversion.constants(),
                 rewrite.removed().stream().sorted().toList(),
                 dropped.isEmpty() ? List.of() : addedIndexes(capacity),
-                isRenamedChild,
+                announces,
                 followers,
                 keepsGuards && !dropsGuards && !withOtherIds(before, target).isEmpty(),
                 dropsGuards ? List.of(before.rules().guards().name()) : List.of(),
@@ -227,7 +228,7 @@ final class ChangeInPlace {
                     && built.stream()
                             .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
                                     && key.parent().equals(parent)));
-            completion.related().announce(lease, target.name(), parents);
+            completion.related().announce(lease, target.name(), target.rules(), parents);
             if (readsRows()) {
                 RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
                 context.forEachPage(before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));

@@ -73,8 +73,11 @@ final class RowConversion {
         converted.keySet().removeAll(rewrite.removed());
         rewrite.renamed().forEach((column, origin) -> converted.compute(column, (name, old) -> row.get(origin)));
         rewrite.computed()
-                .forEach((column, value) ->
-                        converted.compute(column, (name, old) -> assigned(column, value.evaluate(row, arguments))));
+                .forEach((column, value) -> converted.compute(
+                        column,
+                        (name, old) -> target.rowRules().generated().containsKey(column)
+                                ? null
+                                : assigned(column, value.evaluate(row, arguments))));
         constants.forEach(converted::putIfAbsent);
         rewrite.filled()
                 .forEach((column, value) -> converted.computeIfAbsent(

@@ -13,9 +13,12 @@ import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.CurrentItems;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -25,6 +28,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -97,7 +101,8 @@ final class ForeignKeys {
             if (key.hasLinks()) {
                 links.add(() -> items.write(Guards.put(guards.link(key, after, row), row, 0, WriteOptions.DEFAULT)));
             }
-            if (relatives.isStrict(change.table())) {
+            if (relatives.isStrict(change.table())
+                    && TableTraits.checksForeignKeys(change.table().definition())) {
                 newChildren.add(new Found(reference, change.after()));
             } else {
                 links.add(() -> stamp(reference, after));
@@ -110,9 +115,10 @@ final class ForeignKeys {
         if (before == null || reference.areEqual(change.before(), change.after(), arguments)) {
             return;
         }
-        if (!relatives.isStrict(reference.child())
-                && !relatives.isStrict(reference.parent())
-                && !reached.contains(reference.parent().name())) {
+        if (!TableTraits.checksForeignKeys(reference.parent().definition())
+                || (!relatives.isStrict(reference.child())
+                        && !relatives.isStrict(reference.parent())
+                        && !reached.contains(reference.parent().name()))) {
             removeStamps(reference, change.before());
             return;
         }
@@ -201,7 +207,7 @@ final class ForeignKeys {
      * @throws QueryException FOREIGN_KEY_VIOLATION
      */
     void finish() {
-        lostParents.forEach(this::checkChildless);
+        lostParents.forEach(lost -> checkOrDefer(lost, ForeignKeys::checkChildless));
         if (newChildren.size() > 1) {
             IdentityHashMap<Reference, List<ItemId>> reads = new IdentityHashMap<>();
             newChildren.forEach(found -> Optional.ofNullable(found.reference().firstRead(found.row()))
@@ -212,9 +218,32 @@ final class ForeignKeys {
                     reference.firstKey(),
                     ids.stream().map(ItemId::key).toList()));
         }
-        newChildren.forEach(this::checkParent);
+        newChildren.forEach(found -> checkOrDefer(found, ForeignKeys::checkParent));
         lostParents.clear();
         newChildren.clear();
+    }
+
+    /** A check that passes now needs no second run: a later statement that breaks the key makes a check of its own. */
+    private void checkOrDefer(Found found, BiConsumer<ForeignKeys, Found> check) {
+        try {
+            check.accept(this, found);
+        } catch (QueryException failure) {
+            if (failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                    || !items.defer(found.reference().key(), later -> check.accept(afterStatement(later), found))) {
+                throw failure;
+            }
+        }
+    }
+
+    /** The same on later items, and without the time-out of the statement. */
+    private ForeignKeys afterStatement(CurrentItems later) {
+        return new ForeignKeys(
+                later,
+                relatives,
+                rows,
+                defaults,
+                new Arguments(List.of(), arguments.now(), arguments.timeZone()),
+                write);
     }
 
     private void checkChildless(Found lost) {

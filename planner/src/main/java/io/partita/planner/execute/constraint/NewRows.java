@@ -11,6 +11,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,6 +105,9 @@ final class NewRows {
         }
         ItemId stamp = guards.guard(reference.key(), values);
         writes.put(stamp, Guards.put(stamp, null, write, WriteOptions.DEFAULT));
+        if (!TableTraits.checksForeignKeys(table.definition())) {
+            return true;
+        }
         WriteRequest check = new WriteRequest.Check(
                 parent.table(),
                 parent.key(),

@@ -95,6 +95,7 @@ final class RowWrites {
         List<Update.Action> actions = new ArrayList<>(request.update().actions());
         actions.removeIf(action -> key.contains(action.path().attribute()));
         Set<String> derived = new LinkedHashSet<>(table.rowRules().packed().keySet());
+        derived.addAll(table.rowRules().generated().keySet());
         UniqueKey.guarded(table).forEach(unique -> derived.addAll(unique.times().columns()));
         for (String attribute : derived) {
             AttributeValue value = after.get(attribute);

@@ -28,6 +28,7 @@ final class Watched {
         return Stream.of(
                         rules.packed().values().stream().map(KeyParts::attributes),
                         rules.uniques().values().stream().map(KeyParts::attributes),
+                        rules.generated().keySet().stream().map(column -> withInputs(rules, column)),
                         rules.checks().values().stream()
                                 .map(condition ->
                                         AttributePaths.of(List.of(condition)).attributes()),
@@ -37,12 +38,32 @@ final class Watched {
                 .flatMap(Function.identity());
     }
 
+    private static Set<String> withInputs(RowRules rules, String generated) {
+        return Stream.concat(
+                        Stream.of(generated),
+                        AttributePaths.of(List.of(rules.generated().get(generated))).attributes().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Some attributes, and the generated columns that change with them. */
+    private static Set<String> withGenerated(SqlTable table, Set<String> attributes) {
+        RowRules rules = table.rowRules();
+        return rules.generated().isEmpty()
+                ? attributes
+                : Stream.concat(
+                                attributes.stream(),
+                                rules.generated().keySet().stream()
+                                        .filter(column -> !Collections.disjoint(withInputs(rules, column), attributes)))
+                        .collect(Collectors.toSet());
+    }
+
     static Set<String> columns(SqlTable table) {
         return groups(table).flatMap(Set::stream).collect(Collectors.toSet());
     }
 
     /** The columns that count together with one of some attributes. */
-    static Set<String> beside(SqlTable table, Set<String> attributes) {
+    static Set<String> beside(SqlTable table, Set<String> assigned) {
+        Set<String> attributes = withGenerated(table, assigned);
         return groups(table)
                 .filter(group -> !Collections.disjoint(group, attributes))
                 .flatMap(Set::stream)
@@ -87,7 +108,7 @@ final class Watched {
     static boolean relatesRows(WritePlan write) {
         SqlTable table = write.table();
         TableRules rules = table.rules();
-        Set<String> assigned = write.assigned();
+        Set<String> assigned = withGenerated(table, write.assigned());
         Collection<KeyParts> uniques = table.rowRules().uniques().values();
         if (movesRows(write)
                 || uniques.stream().anyMatch(key -> !Collections.disjoint(key.attributes(), assigned))

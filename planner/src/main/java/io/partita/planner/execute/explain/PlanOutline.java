@@ -91,7 +91,11 @@ final class PlanOutline {
                     + restoring.tables().stream()
                             .map(table -> table.source() + " as " + table.target())
                             .collect(Collectors.joining(", ")));
-        } else if (plan instanceof Plan.Unchanged) {
+        } else if (plan instanceof Plan.ChangingType) {
+            return Outline.of("ChangeType");
+        } else if (plan instanceof Plan.SettingConstraints) {
+            return Outline.of("Set constraints");
+        } else if (plan instanceof Plan.Unchanged || plan instanceof Plan.WithoutEffect) {
             return Outline.of("Nothing");
         } else if (plan instanceof Plan.Transacting transacting) {
             return Outline.of("Transaction " + transacting.step().name().toLowerCase(Locale.ROOT));

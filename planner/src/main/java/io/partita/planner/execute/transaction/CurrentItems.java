@@ -15,9 +15,11 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
 import java.util.Collection;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -141,6 +143,11 @@ public final class CurrentItems {
             }
             start = page.lastKey();
         } while (start != null);
+    }
+
+    /** Lets a failed check of a foreign key run again at the commit. Returns false if the key is not deferred. */
+    public boolean defer(TableConstraint.ForeignKey key, Consumer<CurrentItems> check) {
+        return transaction.defer(key, check);
     }
 
     /** What reading has cost since this was asked last. */

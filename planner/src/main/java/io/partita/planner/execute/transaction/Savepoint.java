@@ -8,8 +8,15 @@ public final class Savepoint {
     private final int keptReads;
     private final PStack<ItemId> blindWrites;
     private final PStack<TrackedItem> spareChecks;
+    private final DeferredChecks deferred;
 
-    Savepoint(TrackedItems items, int keptReads, PStack<ItemId> blindWrites, PStack<TrackedItem> spareChecks) {
+    Savepoint(
+            TrackedItems items,
+            int keptReads,
+            PStack<ItemId> blindWrites,
+            PStack<TrackedItem> spareChecks,
+            DeferredChecks deferred) {
+        this.deferred = deferred;
         this.items = items;
         this.keptReads = keptReads;
         this.blindWrites = blindWrites;
@@ -32,5 +39,9 @@ public final class Savepoint {
 
     PStack<TrackedItem> spareChecks() {
         return spareChecks;
+    }
+
+    DeferredChecks deferred() {
+        return deferred;
     }
 }

@@ -11,6 +11,7 @@ import io.partita.planner.execute.lock.LockOwner;
 import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ public final class Transaction {
     /** The reads that the commit checks as far as its limits leave room. */
     private PStack<TrackedItem> spareChecks = ConsPStack.empty();
 
+    private volatile DeferredChecks deferred = DeferredChecks.NONE;
     private volatile TrackedItems items = TrackedItems.NONE;
     private volatile @Nullable LockOwner locks;
     private volatile @Nullable TransactionSnapshot snapshot;
@@ -68,6 +71,7 @@ public final class Transaction {
     private volatile long maxHeapBytes = Long.MAX_VALUE;
     private volatile int statements;
     private volatile StatementOrigin latest = new StatementOrigin(0, "", false);
+    private volatile boolean takesStatements;
     private volatile boolean ended;
 
     /**
@@ -97,6 +101,7 @@ public final class Transaction {
     public <T> T execute(String text, boolean isInsert, TransactionOptions options, Function<ItemStore, T> execution) {
         statement.lock();
         try {
+            takesStatements = true;
             Savepoint before = save();
             try {
                 return execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
@@ -197,7 +202,7 @@ public final class Transaction {
 
     /** The state to which {@link #restore} returns. */
     public synchronized Savepoint save() {
-        return new Savepoint(items, keptReads.size(), blindWrites, spareChecks);
+        return new Savepoint(items, keptReads.size(), blindWrites, spareChecks, deferred);
     }
 
     /** Takes back what was written since. Locks stay held, and what the commit has to check of reads stays. */
@@ -215,6 +220,7 @@ public final class Transaction {
         items = restored;
         blindWrites = savepoint.blindWrites();
         spareChecks = savepoint.spareChecks();
+        deferred = savepoint.deferred();
     }
 
     /**
@@ -226,6 +232,7 @@ public final class Transaction {
     public @Nullable Commit end(String token) {
         statement.lock();
         try {
+            checkDeferred();
             ended = true;
             LockOwner owner = locks;
             ItemId changed = changedItem;
@@ -242,6 +249,42 @@ public final class Transaction {
         } finally {
             statement.unlock();
         }
+    }
+
+    private void checkDeferred() {
+        try {
+            if (!deferred.waiting().isEmpty()) {
+                setConstraints(Set.of(), false);
+            }
+        } catch (QueryException failure) {
+            throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                    ? failure
+                    : QueryException.of(
+                            failure.code(), failure.getMessage() + "; the transaction has written nothing", failure);
+        }
+    }
+
+    /**
+     * Says which deferrable foreign keys wait for the commit from now on, and runs the checks that no longer wait.
+     *
+     * @param names none for all
+     * @throws QueryException FOREIGN_KEY_VIOLATION
+     */
+    public void setConstraints(Set<String> names, boolean defers) {
+        try {
+            deferred = deferred.setting(names, defers).afterDue(current());
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** Puts off a check if its key is deferred. Only a statement of {@link #execute} can be followed by another one that mends the rows. */
+    boolean defer(TableConstraint.ForeignKey key, Consumer<CurrentItems> check) {
+        if (!takesStatements || !deferred.defers(key)) {
+            return false;
+        }
+        deferred = deferred.with(new DeferredChecks.Check(key, latest, check));
+        return true;
     }
 
     private synchronized TrackedItems withSpareChecks() {

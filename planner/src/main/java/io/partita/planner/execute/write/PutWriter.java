@@ -76,6 +76,7 @@ final class PutWriter {
         }
         WriteKeys.require(put.table(), item);
         RowRules rules = put.table().rowRules();
+        item = rules.generateFor(item);
         rules.check(item, arguments);
         return new PendingPut(rules.complete(item));
     }

@@ -36,6 +36,7 @@ final class CatalogCache {
     private final TableSamples samples;
     private final CollectionSamples collections;
     private final Views views;
+    private final UserTypes types;
     private final TableUpkeep upkeep;
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
@@ -55,12 +56,28 @@ final class CatalogCache {
         this.sampledCollections = new SampleCache<>(clock);
         this.samples = new TableSamples(store, clock, this::inBackground, version::incrementAndGet);
         this.collections = new CollectionSamples(store, sampledCollections);
+        this.types = new UserTypes(store, version::incrementAndGet);
         this.views = new Views(store, version::incrementAndGet);
         this.refreshAt = clock.millis() + REFRESH_MILLIS - LEAD_MILLIS;
     }
 
     Views views() {
         return views;
+    }
+
+    UserTypes types() {
+        return types;
+    }
+
+    boolean refreshTypes() {
+        long before = version.get();
+        tables.values().stream()
+                .filter(table -> !table.rules().declarations().types().isEmpty())
+                .map(SqlTable::name)
+                .toList()
+                .forEach(this::describeAgain);
+        types.refresh();
+        return version.get() != before;
     }
 
     TableSamples samples() {
@@ -212,6 +229,7 @@ final class CatalogCache {
                 tables.clear();
                 timesToLive.clear();
                 views.expire();
+                types.forget();
             });
         }
         refreshAt = now + REFRESH_MILLIS - LEAD_MILLIS;
@@ -223,7 +241,8 @@ final class CatalogCache {
         tables.keySet().forEach(this::describeAgain);
         try {
             views.refresh();
-        } catch (StoreException unreachable) {
+            types.refresh();
+        } catch (StoreException | QueryException unreachable) {
             // What is known stays as it is; the next statement will meet the same failure and report it.
         }
     }
@@ -272,6 +291,7 @@ final class CatalogCache {
             tables.clear();
             timesToLive.clear();
             views.forget();
+            types.forget();
             samples.forgetAll();
             sampledCollections.forgetAll();
         });

@@ -1,7 +1,12 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.table.ColumnDefault;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.constraint.Declarations;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.UserType;
+import io.partita.planner.model.type.ValueForm;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param origin how it is known
  * @param isRequired whether it is declared NOT NULL
  * @param byDefault what fills it in a row that leaves it out, or null
+ * @param userType its enum or domain, or the enum of its elements; or null. The declared type is then the built-in one
+ * @param generated the expression that computes it, or null
  */
 public record Column(
         String name,
@@ -18,11 +25,13 @@ public record Column(
         String declaredType,
         Origin origin,
         boolean isRequired,
-        @Nullable ColumnDefault byDefault) {
+        @Nullable ColumnDefault byDefault,
+        @Nullable UserType userType,
+        @Nullable String generated) {
 
     /** A column without a default. */
     public Column(String name, SqlType type, String declaredType, Origin origin, boolean isRequired) {
-        this(name, type, declaredType, origin, isRequired, null);
+        this(name, type, declaredType, origin, isRequired, null, null, null);
     }
 
     /** A column that may be NULL. */
@@ -33,6 +42,34 @@ public record Column(
     /** Whether it is a map or a list that is meant to hold sets and binaries too, unlike a JSON column. */
     public boolean isDocument() {
         return (type == SqlType.MAP || type == SqlType.LIST) && !declaredType.startsWith("JSON");
+    }
+
+    /** Its enum or that of its elements, or null. */
+    public @Nullable EnumType enumType() {
+        return userType instanceof EnumType own ? own : null;
+    }
+
+    public ValueForm form() {
+        return userType instanceof EnumType own ? ValueForm.of(own) : ValueForm.of(type, declaredType);
+    }
+
+    /** Its type as CREATE TABLE names it. */
+    public String typeText() {
+        return userType == null
+                ? declaredType
+                : TypeName.quoted(userType.name()) + (enumType() != null && type == SqlType.LIST ? "[]" : "");
+    }
+
+    Column with(Declarations table) {
+        return new Column(
+                name,
+                type,
+                declaredType,
+                origin,
+                isRequired,
+                byDefault,
+                table.types().get(name),
+                table.generated().get(name));
     }
 
     public boolean isNullable() {

@@ -37,11 +37,13 @@ public final class DefinitionText {
     private final TimeToLive timeToLive;
     private final int recoveryDays;
     private final TableRules rules;
+    private final Map<String, Column> columns;
 
     private DefinitionText(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
         this.recoveryDays = recoveryDays;
         this.timeToLive = timeToLive;
         this.table = table;
+        this.columns = TableColumns.of(table).stream().collect(Collectors.toMap(Column::name, column -> column));
         this.rules = KeptRules.of(table, unbound -> RowRules.NONE).stored();
     }
 
@@ -104,6 +106,9 @@ public final class DefinitionText {
                 }
             }
         }
+        if (!TableTraits.checksForeignKeys(table)) {
+            following.add(";\nALTER TABLE " + name(table.name()) + " DISABLE TRIGGER ALL");
+        }
         String name = name(table.name(), NameCase.parse(table.tags().get(NameCase.TAG)));
         return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
                 + String.join("", following);
@@ -130,13 +135,19 @@ public final class DefinitionText {
         String rule;
         if (constraint instanceof TableConstraint.ForeignKey key) {
             rule = "FOREIGN KEY " + names(key.columns()) + " REFERENCES " + name(key.parent()) + " "
-                    + names(key.referenced()) + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate());
+                    + names(key.referenced()) + (key.matchesFull() ? " MATCH FULL" : "")
+                    + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
+                    + (key.isDeferrable() ? " " + key.timing().words() : "");
         } else {
             rule = constraint instanceof TableConstraint.Unique unique
-                    ? "UNIQUE (" + String.join(", ", unique.parts()) + ")"
+                    ? "UNIQUE" + nulls(unique) + " (" + String.join(", ", unique.parts()) + ")"
                     : "CHECK (" + ((TableConstraint.Check) constraint).condition() + ")";
         }
         return "CONSTRAINT " + name(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
+    }
+
+    private static String nulls(TableConstraint.Unique unique) {
+        return unique.nullsAreEqual() ? " NULLS NOT DISTINCT" : "";
     }
 
     private static String action(String event, ConstraintClause.Action action) {
@@ -152,6 +163,9 @@ public final class DefinitionText {
                 + (index.projection().equals(IndexProjection.ALL)
                         ? ""
                         : " PROJECTION " + projection(index.projection()))
+                + TableKeys.uniqueOf(index, rules.constraints())
+                        .map(DefinitionText::nulls)
+                        .orElse("")
                 + with(options(index))
                 + (condition == null ? "" : " WHERE " + condition);
     }
@@ -249,15 +263,18 @@ public final class DefinitionText {
                 .filter(column -> column.name().equals(attribute.name()))
                 .findFirst();
         // A key has a value anyway.
-        String type = declared.map(column ->
-                        table.key().contains(column.name()) ? column.typeName() + byDefault(column) : type(column))
+        String type = declared.map(column -> table.key().contains(column.name())
+                        ? columns.get(column.name()).typeText() + byDefault(column)
+                        : type(column))
                 .orElse(SqlType.of(attribute.type()).sqlName());
         return name(attribute.name()) + " " + type + role(attribute, schema);
     }
 
     private String type(ColumnDefinition column) {
         DeclaredType declared = DeclaredType.of(column);
-        return declared.text()
+        Column known = columns.get(column.name());
+        return known.typeText()
+                + (known.generated() == null ? "" : " GENERATED ALWAYS AS (" + known.generated() + ") STORED")
                 + (declared.isRequired() ? " NOT NULL" : "")
                 + byDefault(column)
                 + (rules.stamped().contains(column.name()) ? " ON UPDATE CURRENT_TIMESTAMP" : "");

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,14 +64,14 @@ public record MixedTimes(List<String> columns) {
         return spellings;
     }
 
-    /** Whether two rows have times in these columns that are equal in the session. */
+    /** Whether two rows have times in these columns that are equal in the session, or both have none. */
     public boolean areEqual(Item one, Item other, Arguments arguments) {
         return columns.stream().allMatch(column -> {
             AttributeValue left = one.get(column);
             AttributeValue right = other.get(column);
-            return left != null
-                    && right != null
-                    && TimeValues.ordered(left, arguments).equals(TimeValues.ordered(right, arguments));
+            return (!Truth.isKnown(left) || !Truth.isKnown(right))
+                    ? Truth.isKnown(left) == Truth.isKnown(right)
+                    : TimeValues.ordered(left, arguments).equals(TimeValues.ordered(right, arguments));
         });
     }
 }

@@ -18,7 +18,7 @@ import io.partita.engine.api.system.SystemTable;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads and writes a system table that has an item for each name: the views, or the sequences. */
+/** Reads and writes a system table that has an item for each name: the views, sequences or types. */
 final class NamedItems {
     private NamedItems() {}
 
@@ -51,6 +51,19 @@ final class NamedItems {
             return true;
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** Replaces an item; false if it is gone or fails the condition. */
+    static boolean replace(ItemStore store, SystemTable table, Condition unchanged, Item item) {
+        try {
+            store.write(new WriteRequest.Put(table.tableName(), item, WriteOptions.onlyIf(unchanged)));
+            return true;
+        } catch (StoreException failure) {
+            if (isAbsent(failure)) {
                 return false;
             }
             throw failure;

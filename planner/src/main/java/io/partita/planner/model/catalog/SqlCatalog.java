@@ -227,6 +227,16 @@ public final class SqlCatalog {
         return cache.find(name) != null;
     }
 
+    /** The enums and domains. */
+    public UserTypes types() {
+        return cache.types();
+    }
+
+    /** Asks for the known types and their tables again, and returns whether plans have become stale. */
+    public boolean refreshTypes() {
+        return cache.refreshTypes();
+    }
+
     /** The sequences; not cached. */
     public Sequences sequences() {
         return new Sequences(store);

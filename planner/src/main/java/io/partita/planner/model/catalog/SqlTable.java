@@ -121,9 +121,7 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
 
     /** The form of the values of a column. */
     public ValueForm form(String attribute) {
-        return column(attribute)
-                .map(column -> ValueForm.of(column.type(), column.declaredType()))
-                .orElse(ValueForm.NONE);
+        return column(attribute).map(Column::form).orElse(ValueForm.NONE);
     }
 
     /** Whether it has the option {@code columns = 'closed'}, which refuses undeclared attributes. */

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.Column.Origin;
+import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.DeclaredType;
@@ -23,6 +24,11 @@ public final class TableColumns {
     private TableColumns() {}
 
     public static List<Column> of(TableDefinition definition) {
+        return of(definition, Declarations.of(definition));
+    }
+
+    /** The same for a table whose rules are yet to be written. */
+    public static List<Column> of(TableDefinition definition, Declarations declarations) {
         Map<String, ColumnDefinition> declared = new LinkedHashMap<>();
         definition.columns().forEach(column -> declared.put(column.name(), column));
         Map<String, Column> columns = new LinkedHashMap<>();
@@ -47,7 +53,9 @@ public final class TableColumns {
                     .attributes()
                     .forEach(attribute -> addKey(columns, attribute, Origin.INDEX_KEY, declared, isSql));
         }
-        return List.copyOf(columns.values());
+        return columns.values().stream()
+                .map(column -> column.with(declarations))
+                .toList();
     }
 
     private static void markPackedKey(Map<String, Column> columns, TableDefinition definition) {
@@ -61,7 +69,9 @@ public final class TableColumns {
                         column.declaredType(),
                         name.equals(key.get(0)) ? Origin.PARTITION_KEY : Origin.SORT_KEY,
                         true,
-                        column.byDefault())));
+                        column.byDefault(),
+                        null,
+                        null)));
     }
 
     static SqlTable withSampled(SqlTable table, Map<String, SqlType> sampled) {
@@ -99,6 +109,7 @@ public final class TableColumns {
     private static Column declared(ColumnDefinition column, Origin origin, boolean isOfSqlTable) {
         DeclaredType declared = DeclaredType.of(column);
         SqlType type = TypeNames.ofColumn(column, isOfSqlTable);
-        return new Column(column.name(), type, declared.text(), origin, declared.isRequired(), column.byDefault());
+        return new Column(
+                column.name(), type, declared.text(), origin, declared.isRequired(), column.byDefault(), null, null);
     }
 }

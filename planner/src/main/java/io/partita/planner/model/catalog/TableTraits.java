@@ -34,7 +34,15 @@ public final class TableTraits {
     /** Marks a SQL table whose TIMESTAMPTZ columns hold only instants. Release 0.3.0 also stored local times in them. */
     public static final String INSTANTS_TAG = "partita.instants";
 
+    /** Marks a table after DISABLE TRIGGER ALL. */
+    public static final String UNCHECKED_TAG = "partita.triggers_disabled";
+
     private TableTraits() {}
+
+    /** Whether writes of a table check foreign keys and carry out their actions. */
+    public static boolean checksForeignKeys(TableDefinition table) {
+        return !table.tags().containsKey(UNCHECKED_TAG);
+    }
 
     /**
      * The type to which a write converts the values of a column. TIMESTAMP leaves each value its kind. The local times of

@@ -7,8 +7,6 @@ import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -80,18 +78,7 @@ public final class ViewTable {
                                         Path.of(name),
                                         new Operand.Constant(former.get(name))))
                 .toList();
-        try {
-            store.write(new WriteRequest.Put(
-                    SystemTable.VIEWS.tableName(),
-                    item(replacement),
-                    WriteOptions.onlyIf(new Condition.And(unchanged))));
-            return true;
-        } catch (StoreException failure) {
-            if (NamedItems.isAbsent(failure)) {
-                return false;
-            }
-            throw failure;
-        }
+        return NamedItems.replace(store, SystemTable.VIEWS, new Condition.And(unchanged), item(replacement));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
 import java.util.Objects;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** What one attribute takes from a write. */
 public final class ColumnRule {
     /** An attribute that is not declared, or a path into one. */
-    public static final ColumnRule ANY =
-            new ColumnRule(new ColumnDefinition("", AttributeType.NULL, "ANY"), SqlType.ANY, Role.PLAIN, false, null);
+    public static final ColumnRule ANY = new ColumnRule(
+            new ColumnDefinition("", AttributeType.NULL, "ANY"), SqlType.ANY, Role.PLAIN, false, null, null);
 
     /** Where an attribute stands in the keys of a table. */
     enum Role {
@@ -37,6 +38,7 @@ public final class ColumnRule {
     private final @Nullable AttributeType stored;
     private final Role role;
     private final @Nullable Bound bound;
+    private final @Nullable EnumType enumType;
     private final boolean isJson;
     private final boolean isBytea;
     private final boolean isOfSqlTable;
@@ -44,7 +46,14 @@ public final class ColumnRule {
     private final @Nullable Warning ofLocalTime;
 
     /** @param ofLocalTime the warning for a local time that is stored as one, or null */
-    ColumnRule(ColumnDefinition column, SqlType type, Role role, boolean isOfSqlTable, @Nullable Warning ofLocalTime) {
+    ColumnRule(
+            ColumnDefinition column,
+            SqlType type,
+            Role role,
+            boolean isOfSqlTable,
+            @Nullable Warning ofLocalTime,
+            @Nullable EnumType enumType) {
+        this.enumType = enumType;
         this.name = column.name();
         this.declared = DeclaredType.of(column);
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
@@ -80,14 +89,19 @@ public final class ColumnRule {
 
     /** Whether every value of the stored type is taken as it is. */
     public boolean takesAll() {
-        return bound == null && canonical == null && !type.isTemporal() && !isJson;
+        return bound == null
+                && canonical == null
+                && enumType == null
+                && type != SqlType.INTERVAL
+                && !type.isTemporal()
+                && !isJson;
     }
 
     /** Whether it takes every value of another column as it is. */
     public boolean takesAllOf(ColumnRule other) {
         boolean isSameKind = stored == other.stored
                 && isJson == other.isJson
-                && (type == other.type || (!type.isTemporal() && !other.type.isTemporal()));
+                && (type == other.type || (!type.isTemporal() && !other.type.isTemporal() && type != SqlType.INTERVAL));
         if (!isSameKind
                 || (canonical != null && canonical != other.canonical)
                 || (bound != null && other.bound == null)) {
@@ -131,13 +145,24 @@ public final class ColumnRule {
      * @throws QueryException if the column does not take the value
      */
     public @Nullable AttributeValue assign(AttributeValue value, Arguments arguments) {
+        AttributeValue typed = typed(value, arguments);
+        try {
+            return enumType == null || typed == null ? typed : enumType.require(typed);
+        } catch (QueryException noLabel) {
+            throw QueryException.of(
+                    noLabel.code(), "column \"" + name + "\" cannot take its value: " + noLabel.getMessage(), noLabel);
+        }
+    }
+
+    private @Nullable AttributeValue typed(AttributeValue value, Arguments arguments) {
         if (value.type() == AttributeType.NULL) {
             return assignNull(value);
         }
         if (type.isTemporal()) {
             AttributeValue time = time(value, arguments);
             return bound == null ? time : fitted(value, time);
-        } else if ((value.type() == stored && !isJson && canonical == null) || stored == null) {
+        } else if ((value.type() == stored && !isJson && type != SqlType.INTERVAL && canonical == null)
+                || stored == null) {
             return bound == null ? value : fitted(value, value);
         }
         AttributeValue converted = converted(value, arguments);

@@ -8,6 +8,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRule.Role;
+import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -16,6 +17,7 @@ import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
@@ -32,17 +34,21 @@ public final class ColumnRules {
     private final List<ColumnRule> required;
     private final String tableName;
     private final boolean isClosed;
+    private final Declarations declarations;
     private final Set<String> quoted = new HashSet<>();
 
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
+        this.declarations = Declarations.of(table);
         this.isClosed = TableTraits.isClosed(table);
         table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, table)));
         for (IndexDefinition index : table.indexes()) {
             index.key().attributes().forEach(attribute -> addKey(table, attribute, Role.INDEX_KEY));
         }
         table.key().attributes().forEach(attribute -> addKey(table, attribute, Role.PRIMARY_KEY));
-        this.required = rules.values().stream().filter(ColumnRule::isRequired).toList();
+        this.required = rules.values().stream()
+                .filter(rule -> rule.isRequired() && !declarations.generated().containsKey(rule.name()))
+                .toList();
     }
 
     public static ColumnRules of(TableDefinition table) {
@@ -84,7 +90,7 @@ public final class ColumnRules {
         rules.put(key.name(), rule(column, role, table));
     }
 
-    private static ColumnRule rule(ColumnDefinition column, Role role, TableDefinition table) {
+    private ColumnRule rule(ColumnDefinition column, Role role, TableDefinition table) {
         boolean isSql = TableTraits.isSqlTable(table);
         SqlType declared = TypeNames.ofColumn(column, isSql);
         SqlType written = TableTraits.writtenAs(declared, table);
@@ -93,7 +99,8 @@ public final class ColumnRules {
                 written,
                 role,
                 isSql,
-                declared == SqlType.TIMESTAMPTZ && written != declared ? keptLocalTimes(table) : null);
+                declared == SqlType.TIMESTAMPTZ && written != declared ? keptLocalTimes(table) : null,
+                declarations.types().get(column.name()) instanceof EnumType type ? type : null);
     }
 
     private static Warning keptLocalTimes(TableDefinition table) {
@@ -112,12 +119,12 @@ public final class ColumnRules {
 
     /** What a column takes that is in no key. */
     public static ColumnRule ofPlain(ColumnDefinition column) {
-        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, false, null);
+        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, false, null, null);
     }
 
     /** The same in a SQL table. */
     public static ColumnRule ofDeclared(ColumnDefinition column) {
-        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, true, null);
+        return new ColumnRule(column, TypeNames.ofColumn(column, false), Role.PLAIN, true, null, null);
     }
 
     /** What an attribute takes. */

@@ -17,8 +17,13 @@ import org.jspecify.annotations.Nullable;
  * The values of a row that a hidden attribute packs, or that a constraint keeps unique.
  *
  * @param condition of a partial index, or null
+ * @param nullsAreEqual whether NULL counts as a value
  */
-public record KeyParts(List<KeyPart> parts, @Nullable Scalar condition) {
+public record KeyParts(List<KeyPart> parts, @Nullable Scalar condition, boolean nullsAreEqual) {
+    public KeyParts(List<KeyPart> parts, @Nullable Scalar condition) {
+        this(parts, condition, false);
+    }
+
     public KeyParts {
         parts = List.copyOf(parts);
     }
@@ -28,10 +33,10 @@ public record KeyParts(List<KeyPart> parts, @Nullable Scalar condition) {
         return condition == null || condition.isTrue(row, KeyPart.arguments());
     }
 
-    /** The values of a row, or null if there is no row, it does not meet the condition, or one of them is NULL. */
+    /** The values of a row, or null if there is no row, it does not meet the condition, or one of them is a NULL that does not count. */
     public @Nullable List<@Nullable AttributeValue> known(@Nullable Item row) {
         List<@Nullable AttributeValue> values = row == null ? null : stored(row);
-        return values == null || values.contains(null) ? null : values;
+        return values == null || (values.contains(null) && !nullsAreEqual) ? null : values;
     }
 
     /**

@@ -54,12 +54,14 @@ public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
                 source.constraints().stream().flatMap(this::redirected).toList(),
                 source.packed(),
                 source.stamped(),
+                source.declarations(),
                 mark.kind() == RestoreMark.Kind.WITH_DATABASE ? source.sequences() : List.of(),
                 source.referrers().stream()
                         .map(this::relative)
                         .filter(Objects::nonNull)
                         .toList(),
                 source.lastId(),
+                source.childVersion(),
                 null,
                 change == null
                         ? null

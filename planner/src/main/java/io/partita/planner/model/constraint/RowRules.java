@@ -3,11 +3,13 @@ package io.partita.planner.model.constraint;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.predicate.AttributePaths;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param packed by the names of their attributes
  * @param uniques the enforced ones, by name
  * @param checks the conditions of the enforced ones, by name
+ * @param generated the stored value of each generated column
  * @param columns each declared column as a part
  * @param rowIds null unless the table has no primary key
  */
@@ -32,12 +35,13 @@ public record RowRules(
         Map<String, KeyParts> packed,
         Map<String, KeyParts> uniques,
         Map<String, Scalar> checks,
+        Map<String, Scalar> generated,
         Map<String, KeyPart> columns,
         @Nullable Supplier<AttributeValue> rowIds) {
 
     /** Those of a table that has none. */
     public static final RowRules NONE =
-            new RowRules("", new KeyParts(List.of(), null), Map.of(), Map.of(), Map.of(), Map.of(), null);
+            new RowRules("", new KeyParts(List.of(), null), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null);
 
     /** Some columns as a key. */
     public KeyParts key(List<String> names) {
@@ -45,11 +49,12 @@ public record RowRules(
     }
 
     /**
-     * A row with its hidden attributes. It keeps the row id that it has.
+     * A row with its generated columns and hidden attributes. It keeps the row id that it has.
      *
      * @throws QueryException if its primary key is too long, or an expression of an index fails
      */
-    public Item complete(Item row) {
+    public Item complete(Item given) {
+        Item row = generate(given);
         if (packed.isEmpty() && rowIds == null) {
             return row;
         }
@@ -60,6 +65,40 @@ public record RowRules(
             attributes.computeIfAbsent(PackedKey.ROW_ID, absent -> rowIds.get());
         }
         return Item.of(attributes);
+    }
+
+    /** A row with the values that its generated columns have to have. */
+    public Item generate(Item row) {
+        if (generated.isEmpty()) {
+            return row;
+        }
+        Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
+        generated.forEach(
+                (column, value) -> attributes.compute(column, (name, old) -> value.evaluate(row, KeyPart.arguments())));
+        return Item.of(attributes);
+    }
+
+    /**
+     * The same for a row of a statement. It may bring the right values along, as an exported row does.
+     *
+     * @throws QueryException GENERATED_COLUMN if it has others
+     */
+    public Item generateFor(Item given) {
+        Item row = generate(given);
+        for (String column : generated.keySet()) {
+            if (Truth.isKnown(given.get(column)) && !given.get(column).equals(row.get(column))) {
+                throw takesNoValue(column, Position.NONE);
+            }
+        }
+        return row;
+    }
+
+    /** The refusal of a value for a generated column. */
+    public static QueryException takesNoValue(String column, Position position) {
+        return new QueryException(
+                QueryErrorCode.GENERATED_COLUMN,
+                "column \"" + column + "\" is generated and takes no value; leave it out, or write DEFAULT",
+                position);
     }
 
     /** The order of a table's own key is exact, so that has to fit. */

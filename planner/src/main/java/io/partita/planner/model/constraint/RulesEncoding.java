@@ -12,6 +12,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.ConstraintClause.Action;
 import io.partita.planner.model.constraint.PendingChange.Follower;
 import io.partita.planner.model.constraint.PendingChange.Steps;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -31,12 +33,15 @@ import org.jspecify.annotations.Nullable;
 /** Rules as the document in a schema record. A table without any has an empty one, which tags can express. */
 final class RulesEncoding {
     /** A driver refuses to write a table whose rules have a later version: it might miss a constraint. */
-    static final int VERSION = 1;
+    static final int VERSION = 2;
+
+    /** The version of release 0.3.0, which rules keep unless they need the later one. */
+    static final int FIRST_VERSION = 1;
 
     private RulesEncoding() {}
 
     /** The members of a map that is being written. Null is left out. */
-    private static final class Members {
+    static final class Members {
         final Map<String, AttributeValue> entries = new TreeMap<>();
 
         Members put(String name, @Nullable String text) {
@@ -65,6 +70,17 @@ final class RulesEncoding {
                             .toList()));
         }
 
+        /** An empty map is left out. */
+        <T> Members putMap(String name, Map<String, T> map, Function<T, AttributeValue> encode) {
+            Map<String, AttributeValue> encoded = new TreeMap<>();
+            map.forEach((key, value) -> encoded.put(key, encode.apply(value)));
+            return map.isEmpty() ? this : put(name, AttributeValue.of(encoded));
+        }
+
+        Members putIfSet(String name, boolean flag) {
+            return flag ? put(name, true) : this;
+        }
+
         Members put(String name, AttributeValue value) {
             entries.put(name, value);
             return this;
@@ -76,7 +92,8 @@ final class RulesEncoding {
             return Map.of();
         }
         Members members = new Members()
-                .put("version", VERSION)
+                .put("version", rules.version())
+                .putIfSet("newerChild", rules.childVersion() > FIRST_VERSION)
                 .put("constraints", rules.constraints(), RulesEncoding::encode)
                 .put(
                         "packed",
@@ -86,6 +103,13 @@ final class RulesEncoding {
                                 .put("parts", key.getValue().parts())
                                 .put("condition", key.getValue().condition()))
                 .put("stamped", rules.stamped())
+                .putMap("types", rules.declarations().types(), UserTypeEncoding::encode)
+                .putMap("generated", rules.declarations().generated(), AttributeValue::of)
+                .putMap(
+                        "idleIndexes",
+                        rules.declarations().idleIndexes(),
+                        columns -> AttributeValue.of(
+                                columns.stream().map(AttributeValue::of).toList()))
                 .put("sequences", rules.sequences())
                 .put("referrers", rules.referrers())
                 .put("lastId", rules.lastId());
@@ -113,21 +137,27 @@ final class RulesEncoding {
             return members.put("kind", "unique")
                     .put("parts", unique.parts())
                     .put("condition", unique.condition())
-                    .put("index", unique.isIndex());
+                    .put("index", unique.isIndex())
+                    .putIfSet("nullsAreEqual", unique.nullsAreEqual());
         } else if (constraint instanceof TableConstraint.Check check) {
             return members.put("kind", "check").put("condition", check.condition());
         }
         TableConstraint.ForeignKey key = (TableConstraint.ForeignKey) constraint;
-        if (key.isSuspended()) {
-            members.put("suspended", true);
-        }
+
         return members.put("kind", "foreignKey")
                 .put("columns", key.columns())
                 .put("parent", key.parent())
                 .put("referenced", key.referenced())
                 .put("onDelete", key.onDelete().name())
                 .put("onUpdate", key.onUpdate().name())
-                .put("links", key.hasLinks());
+                .put("links", key.hasLinks())
+                .putIfSet("suspended", key.isSuspended())
+                .putIfSet("matchesFull", key.matchesFull())
+                .put(
+                        "timing",
+                        key.timing() == ConstraintClause.Timing.NOT_DEFERRABLE
+                                ? null
+                                : key.timing().name());
     }
 
     private static Members encode(Steps steps) {
@@ -199,7 +229,7 @@ final class RulesEncoding {
     }
 
     private static TableRules rules(StoredMap map) {
-        if (map.integer("version") != VERSION) {
+        if (map.integer("version") < FIRST_VERSION || map.integer("version") > VERSION) {
             throw new IllegalArgumentException("they have version " + map.integer("version"));
         }
         StoredMap change = map.has("change") ? map.document("change") : null;
@@ -213,9 +243,11 @@ final class RulesEncoding {
                                 key -> new PackedKey(texts(key, "parts"), optional(key, "condition")),
                                 (first, second) -> first)),
                 texts(map, "stamped"),
+                declarations(map),
                 texts(map, "sequences"),
                 texts(map, "referrers"),
                 map.integer("lastId"),
+                map.has("newerChild") ? VERSION : FIRST_VERSION,
                 map.has("guards") ? new TableRules.GuardTable(map.text("guards"), map.number("guardsOwner")) : null,
                 change == null
                         ? null
@@ -233,7 +265,8 @@ final class RulesEncoding {
                         map.integer("id"),
                         texts(map, "parts"),
                         optional(map, "condition"),
-                        map.flag("index"));
+                        map.flag("index"),
+                        map.has("nullsAreEqual"));
             case "check" -> new TableConstraint.Check(name, isEnforced, map.text("condition"));
             case "foreignKey" ->
                 new TableConstraint.ForeignKey(
@@ -245,6 +278,10 @@ final class RulesEncoding {
                         texts(map, "referenced"),
                         Action.valueOf(map.text("onDelete")),
                         Action.valueOf(map.text("onUpdate")),
+                        map.has("matchesFull"),
+                        map.has("timing")
+                                ? ConstraintClause.Timing.valueOf(map.text("timing"))
+                                : ConstraintClause.Timing.NOT_DEFERRABLE,
                         map.flag("links"),
                         map.has("suspended"));
             default -> throw new IllegalArgumentException("one is of the kind " + map.text("kind"));
@@ -309,11 +346,26 @@ final class RulesEncoding {
                 .toList();
     }
 
-    private static @Nullable String optional(StoredMap map, String name) {
+    static Declarations declarations(StoredMap rules) {
+        return new Declarations(
+                map(rules, "types", (types, column) -> UserTypeEncoding.decode(types.document(column))),
+                map(rules, "generated", StoredMap::text),
+                map(rules, "idleIndexes", RulesEncoding::texts));
+    }
+
+    static <T> Map<String, T> map(StoredMap outer, String name, BiFunction<StoredMap, String, T> decode) {
+        if (!outer.has(name)) {
+            return Map.of();
+        }
+        StoredMap map = outer.document(name);
+        return map.entries().keySet().stream().collect(Collectors.toMap(key -> key, key -> decode.apply(map, key)));
+    }
+
+    static @Nullable String optional(StoredMap map, String name) {
         return map.has(name) ? map.text(name) : null;
     }
 
-    private static List<String> texts(StoredMap map, String name) {
+    static List<String> texts(StoredMap map, String name) {
         return map.list(name).stream()
                 .map(element -> new StoredMap(Map.of(name, element)).text(name))
                 .toList();

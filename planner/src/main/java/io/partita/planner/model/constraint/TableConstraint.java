@@ -1,7 +1,9 @@
 package io.partita.planner.model.constraint;
 
+import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.ConstraintClause.Action;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A constraint as the schema record keeps it. Its expressions are SQL text that names columns exactly. */
@@ -29,14 +31,33 @@ public sealed interface TableConstraint {
             int id,
             List<String> parts,
             @Nullable String condition,
-            boolean isIndex) implements TableConstraint {
+            boolean isIndex,
+            boolean nullsAreEqual)
+            implements TableConstraint {
         public Unique {
             parts = List.copyOf(parts);
         }
 
+        /** The same with other texts for its expressions. */
+        public Unique edited(UnaryOperator<@Nullable String> edit) {
+            return new Unique(
+                    name,
+                    isEnforced,
+                    id,
+                    parts.stream().map(edit).toList(),
+                    edit.apply(condition),
+                    isIndex,
+                    nullsAreEqual);
+        }
+
+        /** The constraint that a unique index becomes. */
+        public Unique asConstraint() {
+            return new Unique(name, isEnforced, id, parts, condition, false, nullsAreEqual);
+        }
+
         @Override
         public Unique with(String newName, int newId) {
-            return new Unique(newName, isEnforced, newId, parts, condition, isIndex);
+            return new Unique(newName, isEnforced, newId, parts, condition, isIndex, nullsAreEqual);
         }
     }
 
@@ -68,6 +89,8 @@ public sealed interface TableConstraint {
             List<String> referenced,
             Action onDelete,
             Action onUpdate,
+            boolean matchesFull,
+            ConstraintClause.Timing timing,
             boolean hasLinks,
             boolean isSuspended)
             implements TableConstraint {
@@ -79,7 +102,18 @@ public sealed interface TableConstraint {
         @Override
         public ForeignKey with(String newName, int newId) {
             return new ForeignKey(
-                    newName, isEnforced, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks, isSuspended);
+                    newName,
+                    isEnforced,
+                    newId,
+                    columns,
+                    parent,
+                    referenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    timing,
+                    hasLinks,
+                    isSuspended);
         }
 
         /** Its ON DELETE in the words of SQL. */
@@ -94,21 +128,91 @@ public sealed interface TableConstraint {
 
         /** The same while it waits for its parent. Links serve whatever key the table has by then. */
         public ForeignKey suspended() {
-            return new ForeignKey(name, false, NO_GUARDS, columns, parent, referenced, onDelete, onUpdate, true, true);
+            return new ForeignKey(
+                    name,
+                    false,
+                    NO_GUARDS,
+                    columns,
+                    parent,
+                    referenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    timing,
+                    true,
+                    true);
+        }
+
+        public ForeignKey withTiming(ConstraintClause.Timing other) {
+            return new ForeignKey(
+                    name,
+                    isEnforced,
+                    id,
+                    columns,
+                    parent,
+                    referenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    other,
+                    hasLinks,
+                    isSuspended);
+        }
+
+        public boolean isDeferrable() {
+            return timing != ConstraintClause.Timing.NOT_DEFERRABLE;
+        }
+
+        public boolean isInitiallyDeferred() {
+            return timing == ConstraintClause.Timing.INITIALLY_DEFERRED;
         }
 
         public ForeignKey resumed(int newId) {
-            return new ForeignKey(name, true, newId, columns, parent, referenced, onDelete, onUpdate, hasLinks, false);
+            return new ForeignKey(
+                    name,
+                    true,
+                    newId,
+                    columns,
+                    parent,
+                    referenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    timing,
+                    hasLinks,
+                    false);
         }
 
         public ForeignKey from(List<String> newColumns, boolean newLinks) {
             return new ForeignKey(
-                    name, isEnforced, id, newColumns, parent, referenced, onDelete, onUpdate, newLinks, isSuspended);
+                    name,
+                    isEnforced,
+                    id,
+                    newColumns,
+                    parent,
+                    referenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    timing,
+                    newLinks,
+                    isSuspended);
         }
 
         public ForeignKey to(String newParent, List<String> newReferenced) {
             return new ForeignKey(
-                    name, isEnforced, id, columns, newParent, newReferenced, onDelete, onUpdate, hasLinks, isSuspended);
+                    name,
+                    isEnforced,
+                    id,
+                    columns,
+                    newParent,
+                    newReferenced,
+                    onDelete,
+                    onUpdate,
+                    matchesFull,
+                    timing,
+                    hasLinks,
+                    isSuspended);
         }
     }
 }

@@ -2,6 +2,7 @@ package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.parser.syntax.ConstraintClause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param sequences those that are dropped with the table, beside that of its identity column
  * @param referrers the tables that may have foreign keys to this one. Their own rules say whether they have
  * @param lastId the highest id that a constraint or a hidden attribute has had. Raising it also outdates the plans of other clients
+ * @param childVersion the highest {@link #version} that a table with a foreign key to this one has had. A driver that cannot read those
+ *     rules would delete parents without a look at their children, so it must not write this table either
  * @param guards null if no constraint needs them
  * @param change null unless one is under way or was interrupted
  */
@@ -25,13 +28,24 @@ public record TableRules(
         List<TableConstraint> constraints,
         Map<String, PackedKey> packed,
         List<String> stamped,
+        Declarations declarations,
         List<String> sequences,
         List<String> referrers,
         int lastId,
+        int childVersion,
         @Nullable GuardTable guards,
         @Nullable PendingChange change) {
-    public static final TableRules NONE =
-            new TableRules(List.of(), Map.of(), List.of(), List.of(), List.of(), 0, null, null);
+    public static final TableRules NONE = new TableRules(
+            List.of(),
+            Map.of(),
+            List.of(),
+            Declarations.NONE,
+            List.of(),
+            List.of(),
+            0,
+            RulesEncoding.FIRST_VERSION,
+            null,
+            null);
 
     public TableRules {
         constraints = List.copyOf(constraints);
@@ -78,6 +92,17 @@ public record TableRules(
                 .findFirst();
     }
 
+    /** The version of the format that a driver has to know to write the table. */
+    public int version() {
+        boolean isOfFirst = declarations.types().isEmpty()
+                && declarations.generated().isEmpty()
+                && all(TableConstraint.Unique.class).stream().noneMatch(TableConstraint.Unique::nullsAreEqual)
+                && all(TableConstraint.ForeignKey.class).stream()
+                        .noneMatch(
+                                key -> key.matchesFull() || key.timing() == ConstraintClause.Timing.INITIALLY_DEFERRED);
+        return isOfFirst ? childVersion : RulesEncoding.VERSION;
+    }
+
     public boolean needGuards() {
         return constraints.stream().anyMatch(constraint -> constraint.id() != TableConstraint.NO_GUARDS);
     }
@@ -88,32 +113,38 @@ public record TableRules(
     }
 
     public TableRules withConstraints(List<TableConstraint> others, int newLastId) {
-        return new TableRules(others, packed, stamped, sequences, referrers, newLastId, guards, change);
+        return new TableRules(
+                others, packed, stamped, declarations, sequences, referrers, newLastId, childVersion, guards, change);
     }
 
     public TableRules withGuards(@Nullable GuardTable other) {
-        return new TableRules(constraints, packed, stamped, sequences, referrers, lastId, other, change);
+        return new TableRules(
+                constraints, packed, stamped, declarations, sequences, referrers, lastId, childVersion, other, change);
     }
 
     public TableRules withChange(@Nullable PendingChange other) {
-        return new TableRules(constraints, packed, stamped, sequences, referrers, lastId, guards, other);
+        return new TableRules(
+                constraints, packed, stamped, declarations, sequences, referrers, lastId, childVersion, guards, other);
     }
 
     /** The rules after a table has got a foreign key to this one, or new guards for it. They differ from all earlier ones. */
-    public TableRules referredToBy(String table) {
+    public TableRules referredToBy(String table, TableRules ofTable) {
         return new TableRules(
                 constraints,
                 packed,
                 stamped,
+                declarations,
                 sequences,
                 Stream.concat(referrers.stream(), Stream.of(table)).distinct().toList(),
                 lastId + 1,
+                Math.max(childVersion, ofTable.version()),
                 guards,
                 change);
     }
 
     public TableRules withSequences(List<String> others) {
-        return new TableRules(constraints, packed, stamped, others, referrers, lastId, guards, change);
+        return new TableRules(
+                constraints, packed, stamped, declarations, others, referrers, lastId, childVersion, guards, change);
     }
 
     public TableRules notReferredToBy(String table) {
@@ -121,9 +152,11 @@ public record TableRules(
                 constraints,
                 packed,
                 stamped,
+                declarations,
                 sequences,
                 referrers.stream().filter(other -> !other.equals(table)).toList(),
                 lastId,
+                childVersion,
                 guards,
                 change);
     }

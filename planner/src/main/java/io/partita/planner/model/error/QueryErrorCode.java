@@ -6,11 +6,17 @@ public enum QueryErrorCode {
     SYNTAX("42601"),
     /** A statement that the language has and this version does not execute yet. */
     NOT_SUPPORTED_YET("42P99"),
+    /** Something that PostgreSQL has and Partita leaves out. */
+    NOT_SUPPORTED("0A000"),
     UNKNOWN_TABLE("42P01"),
     UNKNOWN_INDEX("42704"),
     UNKNOWN_COLUMN("42703"),
     AMBIGUOUS_NAME("42702"),
     DUPLICATE_TABLE("42P07"),
+    /** A type or a label that exists already. */
+    DUPLICATE_OBJECT("42710"),
+    /** A value for a generated column. */
+    GENERATED_COLUMN("428C9"),
     /** A view where only a table can stand, or the other way round. */
     WRONG_OBJECT("42809"),
     /** A view that reads itself, or whose text or nesting is beyond the bounds. */
@@ -27,6 +33,8 @@ public enum QueryErrorCode {
     INVALID_VALUE("22023"),
     /** Text that is no value of the type that a column has. */
     INVALID_TEXT("22018"),
+    /** Text that is no label of an enum. */
+    INVALID_LABEL("22P02"),
     NUMBER_OUT_OF_RANGE("22003"),
     DIVISION_BY_ZERO("22012"),
     /** An item, key or document beyond the limits of the data model. */

@@ -39,6 +39,7 @@ public final class Spread {
         return call.function().isImplicit()
                 || call.function() instanceof KeyFunction
                 || call.function() instanceof TimeKeys
+                || call.function() instanceof EnumFunction
                 || call.function() == Packing.KEY
                 || call.function() == FoldedCase.FOLD
                 || call.function() == ScalarFunctions.TIME_ORDER;

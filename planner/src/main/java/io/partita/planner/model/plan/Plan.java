@@ -15,10 +15,12 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.UserType;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -139,6 +141,14 @@ public sealed interface Plan {
             followers = List.copyOf(followers);
         }
     }
+
+    /**
+     * CREATE, ALTER or DROP of an enum or a domain, without the tables that use it.
+     *
+     * @param before as the statement has read it; null for a new one
+     * @param after null for DROP
+     */
+    record ChangingType(@Nullable UserType before, @Nullable UserType after) implements Defining {}
 
     /** CREATE SEQUENCE. */
     record CreatingSequence(Sequence sequence, boolean ifNotExists) implements Defining {}
@@ -315,6 +325,16 @@ public sealed interface Plan {
      * @param zone null for that with which the session began
      */
     record SettingTimeZone(@Nullable ZoneId zone) implements Plan {}
+
+    /** SET CONSTRAINTS. ALL has no names. */
+    record SettingConstraints(Set<String> names, boolean defers) implements Plan {
+        public SettingConstraints {
+            names = Set.copyOf(names);
+        }
+    }
+
+    /** A statement of another database that only warns. Unlike a definition, it leaves the transaction open. */
+    record WithoutEffect() implements Plan {}
 
     /** What a statement does to the transaction of its session. */
     enum TransactionStep {

@@ -2,6 +2,10 @@ package io.partita.planner.model.session;
 
 /** A point in which PostgreSQL differs from the dialect {@code sql}. Code asks a dialect for one of these, and never for its name. */
 public enum Meaning {
+    /** What Partita leaves out is refused with 0A000, and not as a mistake in the statement. */
+    UNSUPPORTED_STATE,
+    /** A table may have several SERIAL columns, and INITIALLY DEFERRED on a unique constraint only warns. */
+    WIDER_DEFINITIONS,
     /** The quotient of whole numbers is cut to a whole number. */
     WHOLE_DIVISION,
     /** A backslash escapes in LIKE unless ESCAPE names another character. */

@@ -21,7 +21,7 @@ public enum SqlType {
     LOCAL_TIMESTAMP(AttributeType.S),
     /** An instant. A local time among its values counts as one of the session. */
     TIMESTAMPTZ(AttributeType.S),
-    /** A duration, held as text. Expressions have this type; columns cannot declare it. */
+    /** A duration, held as text.  */
     INTERVAL(AttributeType.S),
     MAP(AttributeType.M),
     /** JSON and JSONB in a SQL table, and casts to them. Most values are maps. The text of a string has its quotes. */

@@ -57,6 +57,7 @@ public final class TypeNames {
             Map.entry("TIMESTAMP WITH TIME ZONE", SqlType.TIMESTAMPTZ),
             Map.entry("TIMESTAMPTZ", SqlType.TIMESTAMPTZ),
             Map.entry("DATETIME", SqlType.TIMESTAMP),
+            Map.entry("INTERVAL", SqlType.INTERVAL),
             Map.entry("MAP", SqlType.MAP),
             Map.entry("STRUCT", SqlType.MAP),
             Map.entry("JSON", SqlType.MAP),
@@ -98,7 +99,7 @@ public final class TypeNames {
 
     /** The type of a cast to this name, or null. */
     public static @Nullable SqlType ofCast(String name) {
-        return name.equals("INTERVAL") ? SqlType.INTERVAL : isJson(name) ? SqlType.JSON : find(name);
+        return isJson(name) ? SqlType.JSON : find(name);
     }
 
     private static boolean isJson(String name) {

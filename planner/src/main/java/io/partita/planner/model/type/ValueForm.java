@@ -2,20 +2,35 @@ package io.partita.planner.model.type;
 
 import java.math.BigDecimal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What PostgreSQL's types say of a value, and its stored form does not: that a number is a whole one, its scale, or the length of a CHAR(n).
+ * What PostgreSQL's types say of a value, and its stored form does not: that a number is a whole one, its scale, the length of a CHAR(n), or an enum.
  *
  * @param type INTEGER, BIGINT, NUMBER or STRING; ANY if nothing is known
  * @param size the fewest digits after the point, or characters
+ * @param enumType of the value or of its elements, or null
  */
-public record ValueForm(SqlType type, int size) {
+public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
     public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
 
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
+
+    public ValueForm(SqlType type, int size) {
+        this(type, size, null);
+    }
+
+    public static ValueForm of(EnumType type) {
+        return new ValueForm(SqlType.ANY, 0, type);
+    }
+
+    /** The form of a list of such values, or of an element of such a list. */
+    public ValueForm nested() {
+        return enumType == null ? NONE : this;
+    }
 
     public static ValueForm decimal(int scale) {
         return new ValueForm(SqlType.NUMBER, Math.max(0, Math.min(scale, LARGEST_SCALE)));
@@ -53,6 +68,8 @@ public record ValueForm(SqlType type, int size) {
     public ValueForm beside(ValueForm other) {
         if (equals(other)) {
             return this;
+        } else if (enumType != null || other.enumType != null) {
+            return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
         } else if (isWhole() && other.isWhole()) {
             return BIGINT;
         }

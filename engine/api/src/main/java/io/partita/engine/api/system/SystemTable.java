@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public enum SystemTable {
     VIEWS("partita_views", "name", "views", InBackups.WITH_HISTORY),
     SEQUENCES("partita_sequences", "name", "sequences", InBackups.WITH_HISTORY),
+    TYPES("partita_types", "name", "enums and domains", InBackups.WITH_HISTORY),
     SCHEMAS(TableSchema.SYSTEM_TABLE, "name", "schema records", InBackups.KEPT),
     SAMPLES("partita_columns", "name", "stored samples", InBackups.LEFT_OUT),
     ROW_LOCKS("partita_row_locks", "id", "locks", InBackups.LEFT_OUT),
@@ -82,7 +83,7 @@ public enum SystemTable {
         return table.contains(GUARDS) || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
     }
 
-    /** Whether a table holds the views or sequences of any prefix. It has a history as long as another table has one. */
+    /** Whether a table holds the views, sequences or types of any prefix. It has a history as long as another table has one. */
     public static boolean holdsDefinitions(String table) {
         return isUnderAnyPrefix(table, InBackups.WITH_HISTORY);
     }

@@ -1,15 +1,19 @@
-package io.partita.planner.bind.definition;
+package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
-import io.partita.planner.bind.expression.KeyType;
-import io.partita.planner.bind.expression.PathSteps;
-import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.Literals;
+import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -18,16 +22,35 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The names in a CHECK, in an index or after USING: the declared columns of one table, and nothing else. */
-record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofInstants) implements Scope {
+public record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofInstants) implements Scope {
     /** For expressions that do not depend on which columns hold only instants. */
-    ColumnScope(String tableName, List<Column> columns) {
+    public ColumnScope(String tableName, List<Column> columns) {
         this(tableName, columns, column -> false);
     }
 
-    /** @throws QueryException UNKNOWN_COLUMN */
-    String name(Identifier name) {
-        return new KnownAttributeTypes(() -> columns)
-                .find(name)
+    /** A binder for the stored text of a rule. */
+    public ExpressionBinder binder(String text, SqlCatalog catalog) {
+        return new ExpressionBinder(
+                new Binding(
+                        RuleText.SELECT + text, catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED),
+                this);
+    }
+
+    /** The column that a name means: exactly or, if it is not quoted, without case. */
+    public Optional<Column> find(Identifier name) {
+        return column(name.text())
+                .or(() -> columns.stream()
+                        .filter(column -> !name.quoted() && column.name().equalsIgnoreCase(name.text()))
+                        .findFirst());
+    }
+
+    /**
+     * The exact name of a column.
+     *
+     * @throws QueryException UNKNOWN_COLUMN
+     */
+    public String name(Identifier name) {
+        return find(name)
                 .map(Column::name)
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN,
@@ -35,7 +58,7 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
                         name.position()));
     }
 
-    Optional<Column> column(@Nullable String name) {
+    public Optional<Column> column(@Nullable String name) {
         return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
 
@@ -46,7 +69,7 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
 
     @Override
     public boolean knows(Identifier name) {
-        return new KnownAttributeTypes(() -> columns).find(name).isPresent();
+        return find(name).isPresent();
     }
 
     @Override
@@ -66,9 +89,7 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
 
     @Override
     public ValueForm form(Scalar leaf) {
-        return column(attribute(leaf))
-                .map(column -> ValueForm.of(column.type(), column.declaredType()))
-                .orElse(ValueForm.NONE);
+        return column(attribute(leaf)).map(Column::form).orElse(ValueForm.NONE);
     }
 
     @Override
@@ -90,6 +111,7 @@ record ColumnScope(String tableName, List<Column> columns, Predicate<String> ofI
 
     @Override
     public Scalar subquery(Expression expression) {
-        throw Refusal.invalid("this expression reads one row, and cannot have a subquery", expression.position());
+        throw BindingRefusals.invalid(
+                "this expression reads one row, and cannot have a subquery", expression.position());
     }
 }

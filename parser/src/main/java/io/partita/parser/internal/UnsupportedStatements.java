@@ -1,0 +1,108 @@
+package io.partita.parser.internal;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Refuses by name what other databases have and Partita leaves out. The grammar could not read the bodies of these statements. */
+final class UnsupportedStatements {
+    private static final String OBJECT =
+            "(CREATE|ALTER|DROP|COMMENT ON)( OR REPLACE| DEFINER = \\S+( @ \\S+)?| CONSTRAINT| EVENT)* ";
+    private static final String ALTER_TABLE = "ALTER TABLE( IF EXISTS)?( ONLY)? \\S+ ";
+    private static final String APPLICATION = "; move the code into the application";
+    private static final String INHERITANCE =
+            "inheritance is not supported; copy the columns with (LIKE table), and unite the tables in a view";
+    private static final String PARTITIONS =
+            "partitioned tables are not supported; leave the partitions out, because Partita splits every table by its key";
+
+    private static final List<Refused> REFUSED = List.of(
+            new Refused(
+                    OBJECT + "(FUNCTION|ALIAS|AGGREGATE|OPERATOR|CAST|(PROCEDURAL )?LANGUAGE) .*",
+                    "stored functions are not supported" + APPLICATION),
+            new Refused(OBJECT + "PROCEDURE .*", "stored procedures are not supported" + APPLICATION),
+            new Refused(
+                    "(" + OBJECT + "|" + ALTER_TABLE + "(EN|DIS)ABLE (ALWAYS |REPLICA )?)(TRIGGER|RULE) (?!ALL ).*",
+                    "SQL triggers and rules are not supported; 'partita trigger' runs a program for each change"),
+            new Refused(
+                    "(DO|DECLARE|DELIMITER) .*", "DO blocks and other procedural code are not supported" + APPLICATION),
+            new Refused(
+                    OBJECT + "EXTENSION .*",
+                    "this extension is not supported; Partita has only citext, and the random UUIDs of uuid-ossp and pgcrypto"),
+            new Refused(
+                    "CREATE TYPE \\S+ (AS RANGE |AS )?\\( .*|ALTER TYPE \\S+ \\S+ ATTRIBUTE .*",
+                    "composite, range and base types are not supported; use JSONB or several columns"),
+            new Refused(
+                    "ALTER DOMAIN \\S+ (ADD|DROP|SET|VALIDATE|RENAME CONSTRAINT) .*",
+                    "changes of the rules of a domain are not supported; create another domain, and give it to the columns with ALTER COLUMN .. TYPE"),
+            new Refused(
+                    "(" + OBJECT + "|REFRESH )MATERIALIZED VIEW .*",
+                    "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
+            new Refused(
+                    "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? .*",
+                    "temporary tables, views and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
+            new Refused(
+                    OBJECT + "SCHEMA .*|ALTER \\S+ \\S+ SET SCHEMA .*|SET( SESSION| LOCAL)? (SEARCH_PATH|SCHEMA) .*",
+                    "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
+            new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
+            new Refused(
+                    OBJECT + "POLICY .*|" + ALTER_TABLE + "(ENABLE|FORCE) ROW LEVEL .*",
+                    "row level security is not supported; 'partita policy' limits a user to some keys"),
+            new Refused(
+                    OBJECT + "(FOREIGN|SERVER|PUBLICATION|SUBSCRIPTION) .*",
+                    "foreign tables and logical replication are not supported; CHANGES(table) reads the changes of a table"),
+            new Refused(OBJECT + "COLLATION .*", "collations are not supported; a CITEXT column compares without case"),
+            new Refused(
+                    "(LISTEN|UNLISTEN|NOTIFY) .*",
+                    "notifications are not supported; CHANGES(table) FOLLOW waits for changes"),
+            new Refused(ALTER_TABLE + "(NO )?INHERIT .*", INHERITANCE),
+            new Refused(
+                    "ALTER .* (AT|DE)TACH PARTITION .*|CREATE TABLE( IF NOT EXISTS)? \\S+ PARTITION OF .*", PARTITIONS),
+            new Refused(
+                    "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS .*",
+                    "standard_conforming_strings = off is not supported; write text with backslash escapes as E'..'"),
+            new Refused(
+                    "SET( SESSION| LOCAL)? SESSION_REPLICATION_ROLE .*",
+                    "session_replication_role is not supported; use ALTER TABLE .. DISABLE TRIGGER ALL"));
+
+    private record Refused(Pattern words, String message) {
+        Refused(String words, String message) {
+            this(Pattern.compile(words, Pattern.DOTALL), message);
+        }
+    }
+
+    private UnsupportedStatements() {}
+
+    /**
+     * Returns only if the statement is left to the grammar.
+     *
+     * @param words its first tokens in capitals, each followed by a blank
+     */
+    static void refuse(Source source, TokenList tokens, String words) {
+        for (Refused refused : REFUSED) {
+            if (refused.words().matcher(words).matches()) {
+                throw source.unsupported(tokens.get(0), refused.message());
+            }
+        }
+        if (tokens.type(1) == PartitaLexer.TABLE || tokens.type(2) == PartitaLexer.TABLE) {
+            refuseClauses(source, tokens);
+        }
+    }
+
+    private static void refuseClauses(Source source, TokenList tokens) {
+        for (int at = 1; at < tokens.size() && tokens.type(at) != PartitaLexer.SELECT; at++) {
+            int type = tokens.type(at);
+            int next = tokens.type(at + 1);
+            boolean followsColumns = tokens.type(at - 1) == PartitaLexer.RPAREN;
+            if (followsColumns && type == PartitaLexer.PARTITION && next == PartitaLexer.BY) {
+                throw source.unsupported(tokens.get(at), PARTITIONS);
+            } else if (followsColumns
+                    && next == PartitaLexer.LPAREN
+                    && source.text(tokens.get(at)).equalsIgnoreCase("INHERITS")) {
+                throw source.unsupported(tokens.get(at), INHERITANCE);
+            } else if (type == PartitaLexer.EXCLUDE && next == PartitaLexer.USING) {
+                throw source.unsupported(
+                        tokens.get(at),
+                        "exclusion constraints are not supported; use UNIQUE, or check in a SERIALIZABLE transaction");
+            }
+        }
+    }
+}

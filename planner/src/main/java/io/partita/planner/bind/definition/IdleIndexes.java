@@ -1,0 +1,56 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The indexes of a draft whose method has no effect. Only their names are kept, for the migrations that rename or drop them. */
+record IdleIndexes(TableDraft draft) {
+
+    void add(Statement.IndexDeclaration index, boolean isUnique) {
+        if (isUnique) {
+            throw Refusal.invalid("only a plain index can be UNIQUE; leave out USING", index.position());
+        }
+        List<String> columns = index.columns().stream()
+                .flatMap(column -> RuleText.roots(column.value()).stream())
+                .map(draft.scope()::name)
+                .distinct()
+                .toList();
+        String name = index.name().map(this::free).orElseGet(() -> draft.freeName(columns, "idx"));
+        draft.idleIndexes.put(name, columns);
+        draft.binding.warnWithoutEffect(
+                "USING " + index.method().orElseThrow(),
+                "the index " + name + " is not built, and queries find the same rows without it");
+    }
+
+    private String free(Identifier name) {
+        if (NameMatch.of(name, draft.partNames()).found() != null) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_TABLE,
+                    "table \"" + draft.name + "\" has an index \"" + name.text() + "\" already",
+                    name.position());
+        }
+        return name.text();
+    }
+
+    @Nullable
+    String find(Identifier name) {
+        return NameMatch.of(name, draft.idleIndexes.keySet()).found();
+    }
+
+    /** Takes a change if it drops or renames such an index. */
+    boolean change(Alteration alteration) {
+        if (alteration instanceof Alteration.RenameConstraint rename && find(rename.constraint()) != null) {
+            draft.idleIndexes.put(free(rename.name()), draft.idleIndexes.remove(find(rename.constraint())));
+            return true;
+        }
+        return alteration instanceof Alteration.DropTableIndex drop
+                && draft.idleIndexes.remove(find(drop.index())) != null;
+    }
+}

@@ -1,0 +1,131 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.Statement.LikePart;
+import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.model.catalog.Ordering;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code LIKE table} in CREATE TABLE: copies declarations into a draft. Foreign keys are never copied. */
+final class LikeClause {
+    private final Statement.LikeTable like;
+    private final TableDraft source;
+    private final TableDraft draft;
+
+    LikeClause(Statement.LikeTable like, TableDraft draft) {
+        this.like = like;
+        this.draft = draft;
+        this.source = new TableDraft(
+                draft.binding, DefinitionBinder.current(draft.binding, draft.binding.table(like.table())));
+        if (!source.isSqlTable()) {
+            throw Refusal.invalid(
+                    "LIKE copies a SQL table; SHOW CREATE TABLE " + RuleText.ofName(source.name)
+                            + " gives the statement for a document table",
+                    like.position());
+        }
+    }
+
+    int place() {
+        return like.place();
+    }
+
+    private boolean includes(LikePart part) {
+        return like.included().contains(part);
+    }
+
+    private Identifier name(String text) {
+        return new Identifier(text, true, like.position());
+    }
+
+    void copyColumns(ColumnAlterations columns) {
+        for (Slot original : source.columns) {
+            ColumnDefinition column = original.definition;
+            columns.checkFree(name(column.name()));
+            Slot slot = new Slot(
+                    column.withNullability(
+                                    source.key.contains(column.name())
+                                            ? ColumnDefinition.Nullability.NOT_NULL
+                                            : column.nullability())
+                            .withComment(includes(LikePart.COMMENTS) ? column.comment() : null)
+                            .withDefault(
+                                    includes(LikePart.DEFAULTS) && column.byDefault() instanceof ColumnDefault.Value
+                                            ? column.byDefault()
+                                            : null),
+                    null);
+            slot.userType = original.userType;
+            slot.generated = includes(LikePart.GENERATED) ? original.generated : null;
+            draft.columns.add(slot);
+            if (column.byDefault() instanceof ColumnDefault.Identity identity
+                    && (includes(LikePart.IDENTITY) || (includes(LikePart.DEFAULTS) && !identity.always()))) {
+                columns.setIdentity(
+                        name(column.name()),
+                        Optional.of(new Statement.Identity(
+                                identity.always() ? Statement.Generation.ALWAYS : Statement.Generation.BY_DEFAULT,
+                                Statement.Numbering.none(like.position()),
+                                like.position())));
+            }
+        }
+        if (includes(LikePart.DEFAULTS)) {
+            draft.stamped.addAll(source.stamped);
+        }
+    }
+
+    /** The primary key, if it is copied. */
+    Optional<ConstraintClause> key() {
+        return includes(LikePart.INDEXES) && !source.key.isEmpty()
+                ? Optional.of(new ConstraintClause(
+                        Optional.empty(),
+                        new ConstraintClause.Primary(
+                                source.key.stream().map(this::name).toList()),
+                        true,
+                        true,
+                        like.position()))
+                : Optional.empty();
+    }
+
+    /** Checks keep their names. Indexes get new ones, because DROP INDEX names no table. */
+    void copyRules() {
+        for (TableConstraint constraint : source.constraints) {
+            if (constraint instanceof TableConstraint.Check && includes(LikePart.CONSTRAINTS)) {
+                draft.constraints.add(constraint);
+            } else if (constraint instanceof TableConstraint.Unique unique && includes(LikePart.INDEXES)) {
+                draft.constraints.add(unique.with(
+                        freeName(unique.parts(), unique.isIndex() ? "idx" : "key"), TableConstraint.NO_GUARDS));
+            }
+        }
+        for (IndexDefinition index : TableKeys.declaredIndexes(source.before.definition())) {
+            if (includes(LikePart.INDEXES)
+                    && !Ordering.isKeyIndex(index)
+                    && TableKeys.uniqueOf(index, source.constraints).isEmpty()) {
+                List<String> parts = TableKeys.parts(index.key().attributes(), source.packed);
+                new IndexLayout(draft)
+                        .add(
+                                new IndexLayout.Declared(
+                                        TableKeys.indexName(freeName(parts, "idx")),
+                                        parts,
+                                        TableKeys.condition(index.key(), source.packed),
+                                        index.projection()),
+                                Ordering.isOrdered(index.key()),
+                                like.position());
+            }
+        }
+    }
+
+    private String freeName(List<String> parts, String suffix) {
+        return draft.freeName(
+                parts.stream()
+                        .flatMap(part -> RuleText.columns(part).stream())
+                        .distinct()
+                        .toList(),
+                suffix);
+    }
+}

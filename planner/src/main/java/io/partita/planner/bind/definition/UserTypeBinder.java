@@ -1,0 +1,252 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.definition.TableDraft.Slot;
+import io.partita.planner.bind.expression.EnumOperands;
+import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.UserTypes;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.EnumFunction;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.type.UserType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Binds the statements about enums and domains. Each changes the tables that use a type first, and the type last. A table that has the change
+ * already stays as it is, so running an interrupted statement again finishes it.
+ */
+final class UserTypeBinder {
+    private static final int LONGEST_NAME = 63;
+
+    private final Binding binding;
+    private final Map<String, UserType> types;
+
+    UserTypeBinder(Binding binding) {
+        this.binding = binding;
+        this.types = binding.catalog().types().all();
+    }
+
+    Plan.Defining bind(Statement.OfTypes statement) {
+        if (statement instanceof Statement.CreateEnum create) {
+            EnumType type = new EnumType(freeName(create.type()), List.of());
+            for (StringLiteral label : create.labels()) {
+                type = bounded(type.with(freeLabel(type, label), false, null), label);
+            }
+            return new Plan.ChangingType(null, type);
+        } else if (statement instanceof Statement.CreateDomain create) {
+            return new Plan.ChangingType(null, domain(create.declaration()));
+        } else if (statement instanceof Statement.AddLabel add) {
+            return add(add);
+        } else if (statement instanceof Statement.RenameLabel rename) {
+            return rename(rename);
+        } else if (statement instanceof Statement.RenameType rename) {
+            UserType type = existing(rename.type());
+            String name = freeName(rename.name());
+            return change(
+                    type,
+                    type.named(name),
+                    rename.position(),
+                    (table, slot) -> slot.userType = slot.userType.named(name));
+        }
+        return drop((Statement.DropType) statement);
+    }
+
+    private String freeName(Identifier written) {
+        String name = UserTypes.stored(written);
+        if (types.containsKey(name)) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_OBJECT, "there is a type \"" + name + "\" already", written.position());
+        } else if (name.length() > LONGEST_NAME) {
+            throw Refusal.invalid("the name of a type has at most " + LONGEST_NAME + " characters", written.position());
+        } else if (!written.quoted()
+                && TypeNames.ofCast(ResolvedType.unquoted(
+                                        new TypeName(TypeName.quoted(name), List.of(), written.position()))
+                                .name())
+                        != null) {
+            binding.warnings()
+                    .add(new Execution.Warning(
+                            Execution.Warning.OTHER_TYPE,
+                            name + " is also a built-in type; write public." + name + " or \"" + name
+                                    + "\" for the new one"));
+        }
+        return name;
+    }
+
+    private static String freeLabel(EnumType type, StringLiteral label) {
+        if (type.labels().contains(label.value())) {
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_OBJECT,
+                    "the enum \"" + type.name() + "\" has the label '" + label.value() + "' already",
+                    label.position());
+        } else if (label.value().length() > LONGEST_NAME) {
+            throw Refusal.invalid("a label has at most " + LONGEST_NAME + " characters", label.position());
+        }
+        return label.value();
+    }
+
+    private static EnumType bounded(EnumType type, StringLiteral added) {
+        if (type.labels().size() > EnumType.MOST_LABELS) {
+            throw new QueryException(
+                    QueryErrorCode.LIMIT_EXCEEDED,
+                    "an enum has at most " + EnumType.MOST_LABELS + " labels; use a table and a foreign key",
+                    added.position());
+        }
+        return type;
+    }
+
+    private UserType existing(Identifier name) {
+        UserType type = UserTypes.among(types, name);
+        if (type == null) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_INDEX,
+                    "there is no enum or domain \"" + name.text() + "\"",
+                    name.position());
+        }
+        return type;
+    }
+
+    private EnumType existingEnum(Identifier name) {
+        if (existing(name) instanceof EnumType type) {
+            return type;
+        }
+        throw new QueryException(
+                QueryErrorCode.WRONG_OBJECT,
+                "\"" + name.text() + "\" is a domain, and only an enum has labels",
+                name.position());
+    }
+
+    /** Its rules are bound as those of the only column of a table. */
+    private Domain domain(Statement.ColumnDeclaration declared) {
+        String name = freeName(declared.name());
+        if (declared.key().isPresent()
+                || declared.identity().isPresent()
+                || declared.generated().isPresent()
+                || declared.stampsUpdates()
+                || declared.comment().isPresent()
+                || !declared.constraints().stream()
+                        .allMatch(clause -> clause.rule() instanceof ConstraintClause.Check && clause.isEnforced())) {
+            throw Refusal.invalid("a domain takes only DEFAULT, NOT NULL and CHECK", declared.position());
+        } else if (ResolvedType.of(declared.type(), binding).user() != null) {
+            throw BindingRefusals.unsupported(
+                    "a domain over an enum or a domain is not supported; use a built-in type",
+                    declared.type().position());
+        }
+        declared.collations().forEach(collation -> binding.warnWithoutEffect(collation.text()));
+        ColumnDefinition column = new ColumnBinder(binding).bind(declared);
+        TableDraft draft = new TableDraft(binding, name);
+        draft.columns.add(new Slot(new ColumnDefinition(Domain.VALUE, column.type(), column.typeName()), null));
+        Map<String, String> checks = new HashMap<>();
+        for (ConstraintClause clause : declared.constraints()) {
+            Identifier own = clause.name()
+                    .orElse(new Identifier(
+                            name + "_check" + (checks.isEmpty() ? "" : checks.size()), true, clause.position()));
+            if (checks.put(own.text(), draft.text(((ConstraintClause.Check) clause.rule()).condition(), true, false))
+                    != null) {
+                throw Refusal.twice("constraint", own);
+            }
+        }
+        return new Domain(
+                name,
+                column.typeName(),
+                declared.notNull(),
+                column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
+                checks);
+    }
+
+    private Plan.Defining add(Statement.AddLabel add) {
+        EnumType type = existingEnum(add.type());
+        String label = add.ifNotExists() && type.labels().contains(add.label().value())
+                ? add.label().value()
+                : freeLabel(type, add.label());
+        String neighbour =
+                add.neighbour().map(other -> existingLabel(type, other)).orElse(null);
+        return change(
+                type,
+                bounded(type.with(label, add.isBefore(), neighbour), add.label()),
+                add.position(),
+                (table, slot) -> slot.userType = ((EnumType) slot.userType).with(label, add.isBefore(), neighbour));
+    }
+
+    private static String existingLabel(EnumType type, StringLiteral label) {
+        EnumOperands.require(type, AttributeValue.of(label.value()), label.position());
+        return label.value();
+    }
+
+    private Plan.Defining rename(Statement.RenameLabel rename) {
+        EnumType type = existingEnum(rename.type());
+        EnumFunction.Renaming renaming =
+                new EnumFunction.Renaming(existingLabel(type, rename.label()), freeLabel(type, rename.newLabel()));
+        return change(
+                type,
+                type.renaming(renaming.label(), renaming.newLabel()),
+                rename.position(),
+                (table, slot) -> table.renameLabel(slot, renaming, rename.position()));
+    }
+
+    private Plan.Defining drop(Statement.DropType drop) {
+        List<UserType> dropped = drop.types().stream()
+                .filter(name -> !drop.ifExists() || UserTypes.among(types, name) != null)
+                .map(this::existing)
+                .distinct()
+                .toList();
+        List<Plan.Defining> plans = changeColumns(dropped, drop.position(), (table, slot) -> {
+            if (!drop.cascades()) {
+                throw new QueryException(
+                        QueryErrorCode.DEPENDENT_OBJECTS,
+                        "column " + slot.name() + " of \"" + table.name() + "\" has the type \"" + slot.userType.name()
+                                + "\"; give it another type, or add CASCADE to drop the column too",
+                        drop.position());
+            }
+            table.dropColumn(slot, drop.position());
+        });
+        dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null)));
+        return plans.isEmpty() ? new Plan.Unchanged() : new Plan.InOrder(plans);
+    }
+
+    private Plan.Defining change(
+            UserType before, UserType after, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
+        List<Plan.Defining> plans = changeColumns(List.of(before), position, ofColumn);
+        plans.add(new Plan.ChangingType(before, after));
+        return new Plan.InOrder(plans);
+    }
+
+    /** Each table is described again, because another client may just have given it a column of the type. */
+    private List<Plan.Defining> changeColumns(
+            List<UserType> changed, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
+        Predicate<UserType> isChanged = copy -> changed.stream()
+                .anyMatch(
+                        type -> type.getClass().isInstance(copy) && type.name().equals(copy.name()));
+        SqlCatalog catalog = binding.catalog();
+        return (changed.isEmpty() ? List.<String>of() : catalog.tableNames())
+                .stream()
+                        .flatMap(name -> DefinedNames.ifPermitted(
+                                () -> catalog.exactly(name) instanceof SqlTable table ? table : null))
+                        .filter(table -> table.rules().declarations().types().values().stream()
+                                .anyMatch(isChanged))
+                        .map(table -> new TableAlteration(table, binding).changeColumns(isChanged, ofColumn, position))
+                        .collect(Collectors.toCollection(ArrayList::new));
+    }
+}

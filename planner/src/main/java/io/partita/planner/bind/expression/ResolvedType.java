@@ -1,0 +1,99 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.type.UserType;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the name of a type means.
+ *
+ * @param builtIn how its values are stored and computed. For an unknown name, it is that name
+ * @param user the enum or domain that it is, or the enum of its elements; or null
+ */
+public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
+
+    private static final Set<String> UNSUPPORTED = Set.of(
+            "TSVECTOR",
+            "TSQUERY",
+            "REGCONFIG",
+            "HSTORE",
+            "LTREE",
+            "VECTOR",
+            "GEOMETRY",
+            "GEOGRAPHY",
+            "POINT",
+            "LINE",
+            "LSEG",
+            "BOX",
+            "PATH",
+            "POLYGON",
+            "CIRCLE",
+            "INT4RANGE",
+            "INT8RANGE",
+            "NUMRANGE",
+            "DATERANGE",
+            "TSRANGE",
+            "TSTZRANGE");
+
+    /** A built-in type goes first, unless the name is quoted. So most names cost no request. */
+    public static ResolvedType of(TypeName written, Binding binding) {
+        boolean isArray = written.element().isPresent();
+        TypeName single = written.element().orElse(written);
+        if (TypeNames.ofCast(single.name()) != null) {
+            return new ResolvedType(written, null);
+        }
+        UserType user = binding.catalog().types().find(single.identifier());
+        if (user != null && !single.arguments().isEmpty()) {
+            throw BindingRefusals.invalid(
+                    "the type " + user.name() + " takes no length; leave it out", written.position());
+        } else if (user instanceof Domain && isArray) {
+            throw BindingRefusals.unsupported(
+                    "arrays of a domain are not supported; use an array of " + user.base(), written.position());
+        }
+        TypeName base = user == null ? unquoted(single) : declared(user.base(), written.position());
+        if (!isArray && UNSUPPORTED.contains(base.name())) {
+            throw binding.unsupported(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the type " + base.name()
+                            + " is not supported, nor are other types of text search, geometry, ranges and extensions; use TEXT or JSONB",
+                    written.position());
+        }
+        return new ResolvedType(isArray ? base.array() : base, user);
+    }
+
+    /** A type from the text that a schema record has of it. */
+    public static TypeName declared(String text, Position position) {
+        DeclaredType type = DeclaredType.of(text);
+        return new TypeName(type.name(), type.arguments(), position);
+    }
+
+    /** The type that a name would be without its quotes, as dumps write {@code "text"} and {@code public.citext}. */
+    public static TypeName unquoted(TypeName type) {
+        String word = type.identifier().text();
+        if (!RuleText.ofName(word).equals(word)) {
+            return type;
+        }
+        try {
+            TypeName plain = ((Expression.Cast) RuleText.parse("NULL::" + word)).type();
+            return TypeNames.ofCast(plain.name()) == null && !UNSUPPORTED.contains(plain.name())
+                    ? type
+                    : new TypeName(
+                            plain.name(),
+                            type.arguments().isEmpty() ? plain.arguments() : type.arguments(),
+                            type.position());
+        } catch (QueryException noType) {
+            return type;
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.expression.DomainCheck;
+import io.partita.planner.model.expression.EnumFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.UserType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Casts to enums and domains. */
+final class UserTypeCasts {
+    private UserTypeCasts() {}
+
+    /** @param converted the operand, cast to the built-in type */
+    static Scalar bind(Expression.Cast cast, UserType user, Scalar converted, ExpressionBinder expressions) {
+        SqlType result = expressions.types().of(converted);
+        if (user instanceof Domain domain) {
+            ColumnScope scope = new ColumnScope(
+                    domain.name(), List.of(new Column(Domain.VALUE, result, domain.base(), Column.Origin.DECLARED)));
+            Map<String, Scalar> conditions = new TreeMap<>();
+            domain.checks()
+                    .forEach((name, text) -> conditions.put(
+                            name,
+                            scope.binder(text, expressions.binding().catalog()).condition(RuleText.parse(text))));
+            return new Scalar.Call(new DomainCheck(domain, conditions, cast.lenient(), result), List.of(converted));
+        }
+        EnumType type = (EnumType) user;
+        if (result == SqlType.STRING && !cast.lenient() && cast.operand() instanceof Expression.StringLiteral text) {
+            AttributeValue label = AttributeValue.of(text.value());
+            EnumOperands.require(type, label, text.position());
+            return new Scalar.Constant(label, result, ValueForm.of(type));
+        }
+        return (cast.lenient() ? EnumFunction.Kind.TRY_CAST : EnumFunction.Kind.CAST).of(converted, type, result);
+    }
+}
