@@ -110,6 +110,7 @@ class SqlErrorsTest {
                     TRANSACTION_TOO_LARGE,
                     TRANSACTION_REFUSED,
                     LOCK_NOT_AVAILABLE,
+                    NOTHING_DRAWN,
                     DEPENDENT_OBJECTS,
                     CANCELLED -> SQLNonTransientException.class;
             default -> SQLSyntaxErrorException.class;

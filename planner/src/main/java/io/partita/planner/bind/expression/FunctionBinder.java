@@ -101,19 +101,12 @@ public final class FunctionBinder {
                 || call.over().isPresent()
                 || call.filter().isPresent()) {
             throw BindingRefusals.invalid(
-                    "wrong arguments: write "
-                            + (kind == null
-                                    ? name + "()"
-                                    : kind == SequenceFunction.Kind.NEXTVAL
-                                            ? "NEXTVAL('sequence')"
-                                            : kind == SequenceFunction.Kind.SETVAL
-                                                    ? "SETVAL('sequence', number [, taken])"
-                                                    : name + "('table', 'column')"),
+                    "wrong arguments: write " + name + "(" + (kind == null ? "" : kind.arguments) + ")",
                     call.position());
         } else if (kind == null) {
             return new Scalar.Call(random, List.of());
         }
-        binding.movesSequences().compareAndSet(false, kind != SequenceFunction.Kind.PG_GET_SERIAL_SEQUENCE);
+        binding.movesSequences().compareAndSet(false, kind.movesSequence());
         return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), expressions.bindAll(call.arguments()));
     }
 

@@ -73,7 +73,11 @@ final class AssignmentBinder {
     private Path path(Expression.PathExpression expression, Use use) {
         if ((scope instanceof ConflictScope && ConflictScope.isExcluded(expression))
                 || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
-            throw BindingRefusals.invalid("SET and REMOVE name attributes, not the whole item", expression.position());
+            throw BindingRefusals.invalid(
+                    targets.view() == null
+                            ? "SET and REMOVE name attributes, not the whole item"
+                            : "the view computes this column; assign those that it is made of",
+                    expression.position());
         }
         Path path = attribute.path();
         expressions.warnOfSubscript(expression);

@@ -61,6 +61,7 @@ public final class IdentityValues implements RowDefaults.Numbering {
             block = new Block(taken, taken.taken() + size, size);
         }
         blocks.put(sequence, new Block(block.sequence().after(1), block.end(), block.size()));
+        execution.drawn().drew(sequence, block.sequence().next());
         return block.sequence().next();
     }
 

@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,16 +27,25 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
 
     /** The name of a function, and how many arguments it takes. */
     public enum Kind {
-        NEXTVAL(1, 1),
-        SETVAL(2, 3),
-        PG_GET_SERIAL_SEQUENCE(2, 2);
+        NEXTVAL(1, 1, "'sequence'"),
+        SETVAL(2, 3, "'sequence', number [, taken]"),
+        CURRVAL(1, 1, "'sequence'"),
+        LASTVAL(0, 0, ""),
+        PG_GET_SERIAL_SEQUENCE(2, 2, "'table', 'column'");
 
         public final int fewest;
         public final int most;
 
-        Kind(int fewest, int most) {
+        public final String arguments;
+
+        Kind(int fewest, int most, String arguments) {
             this.fewest = fewest;
             this.most = most;
+            this.arguments = arguments;
+        }
+
+        public boolean movesSequence() {
+            return this == NEXTVAL || this == SETVAL;
         }
     }
 
@@ -91,34 +101,43 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         if (!values.stream().allMatch(Truth::isKnown)) {
             return AttributeValue.nullValue();
         }
-        String name = name(values.get(0));
+        DrawnNumbers drawn = arguments.execution() == null
+                ? new DrawnNumbers()
+                : arguments.execution().drawn();
+        String name = kind == Kind.LASTVAL ? "" : name(values.get(0));
         if (name == null) {
             throw new QueryException(QueryErrorCode.TYPE_MISMATCH, kind + " takes a name in single quotes");
         }
         return switch (kind) {
-            case NEXTVAL ->
-                AttributeValue.of(catalog.sequences()
+            case NEXTVAL -> {
+                long number = catalog.sequences()
                         .take(
                                 name,
                                 1,
                                 cost -> Optional.ofNullable(arguments.execution())
                                         .ifPresent(each -> each.addRequest(cost, 0, 0)))
-                        .next());
+                        .next();
+                drawn.drew(name, number);
+                yield AttributeValue.of(number);
+            }
+            case CURRVAL -> AttributeValue.of(drawn.current(name));
+            case LASTVAL -> AttributeValue.of(drawn.current(null));
             case SETVAL ->
                 set(
                         name,
                         Conversions.convert(values.get(1), SqlType.BIGINT, arguments),
-                        values.size() < 3 || Truth.isTrue(values.get(2)));
+                        values.size() < 3 || Truth.isTrue(values.get(2)),
+                        drawn);
             case PG_GET_SERIAL_SEQUENCE -> sequenceOf(name, String.valueOf(name(values.get(1))));
         };
     }
 
-    private AttributeValue set(String name, AttributeValue number, boolean isTaken) {
-        catalog.sequences()
-                .change(
-                        name,
-                        sequence -> sequence.at(
-                                ((AttributeValue.NumberValue) number).value().longValue(), isTaken));
+    private AttributeValue set(String name, AttributeValue number, boolean isTaken, DrawnNumbers drawn) {
+        long value = ((AttributeValue.NumberValue) number).value().longValue();
+        catalog.sequences().change(name, sequence -> sequence.at(value, isTaken));
+        if (isTaken) {
+            drawn.set(name, value);
+        }
         return number;
     }
 

@@ -46,6 +46,8 @@ public enum QueryErrorCode {
     /** A foreign key depends on what the statement would drop or change. */
     DEPENDENT_OBJECTS("2BP01"),
     SEQUENCE_EXHAUSTED("2200H"),
+    /** CURRVAL before NEXTVAL. */
+    NOTHING_DRAWN("55000"),
     /** The condition of a keyed write was false, in the partiql dialect. */
     CONDITION_FAILED("23P01"),
     /** A table would have more indexes than it can. */

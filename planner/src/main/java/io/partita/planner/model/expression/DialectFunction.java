@@ -34,8 +34,11 @@ public enum DialectFunction implements ScalarFunction {
         int scale = ((AttributeValue.NumberValue) ((Scalar.Constant) operands.get(2)).value())
                 .value()
                 .intValue();
-        String text =
-                PostgresqlText.of(value, TimeValues.type(operands), ValueForm.decimal(scale), arguments::timeZone);
+        String text = PostgresqlText.of(
+                value,
+                SqlType.valueOf(((AttributeValue.StringValue) ((Scalar.Constant) operands.get(1)).value()).value()),
+                ValueForm.decimal(scale),
+                arguments::timeZone);
         return text == null ? value : AttributeValue.of(text);
     }
 

@@ -41,6 +41,7 @@ public final class Execution extends CallLimit {
 
     private @Nullable Execution parent;
     private volatile boolean cancelled;
+    private @Nullable DrawnNumbers drawn;
     private volatile Consumer<Progress> listener = progress -> {};
 
     /**
@@ -70,6 +71,7 @@ public final class Execution extends CallLimit {
     public Execution child() {
         Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
+        child.drawn = drawn;
         return child;
     }
 
@@ -87,6 +89,16 @@ public final class Execution extends CallLimit {
 
     public ZoneId timeZone() {
         return timeZone;
+    }
+
+    /** Gives it the numbers of its connection, before it begins. */
+    public void continueFrom(DrawnNumbers ofConnection) {
+        drawn = ofConnection;
+    }
+
+    /** Those of its connection. An execution without one remembers none. */
+    public DrawnNumbers drawn() {
+        return drawn == null ? new DrawnNumbers() : drawn;
     }
 
     /** Names who is told, in the statement's thread, how far long work has come. */

@@ -71,7 +71,7 @@ public final class ScriptText {
     }
 
     private static InputStream text(Head head, @Nullable Charset encoding) throws IOException {
-        return new CheckedUtf8(EncodedText.strict(head, encoding));
+        return new CheckedUtf8(EncodedText.strict(head, encoding == null ? DeclaredEncoding.of(head) : encoding));
     }
 
     private static BufferedReader reader(Head head, @Nullable Charset encoding) throws IOException {

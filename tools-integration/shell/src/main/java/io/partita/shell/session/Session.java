@@ -1,6 +1,7 @@
 package io.partita.shell.session;
 
 import io.partita.jdbc.error.Printable;
+import io.partita.shell.encoding.DeclaredEncoding;
 import io.partita.shell.encoding.FileName;
 import io.partita.shell.encoding.ScriptText;
 import io.partita.shell.print.Style;
@@ -130,10 +131,7 @@ public final class Session {
 
     private boolean runStep(ScriptStep step, String place) {
         if (step instanceof ScriptStep.Statement statement) {
-            Optional<CopyCommand> copy = FirstWord.of(statement.text()).equals("COPY")
-                    ? CopyCommand.of(statement.text()).filter(each -> each.file() == null)
-                    : Optional.empty();
-            return copy.isPresent() ? copy(copy.get(), place) : runner.run(statement.text(), place);
+            return runStatement(statement.text(), place);
         } else if (step instanceof ScriptStep.TooLong) {
             return complain(
                     place + "ERROR 42601: the statement has more than the " + StatementAssembler.MAX_LENGTH
@@ -152,6 +150,16 @@ public final class Session {
         boolean good = runCommand(found.get(), words.length > 1 ? words[1] : "", place);
         output.flush();
         return good;
+    }
+
+    private boolean runStatement(String text, String place) {
+        String word = FirstWord.of(text);
+        if (word.equals("SET") && followingData != null && DeclaredEncoding.isDeclaredBy(text)) {
+            return true;
+        }
+        Optional<CopyCommand> copy =
+                word.equals("COPY") ? CopyCommand.of(text).filter(each -> each.file() == null) : Optional.empty();
+        return copy.isPresent() ? copy(copy.get(), place) : runner.run(text, place);
     }
 
     private static String withoutSemicolon(String text) {
