@@ -97,6 +97,22 @@ final class QueryFormatter {
         sql.add("(");
         query(table.query());
         sql.add(")");
+        table.traces().forEach(this::trace);
+    }
+
+    private void trace(Query.Trace trace) {
+        sql.add(trace.mark().isPresent() ? " CYCLE " : " SEARCH " + trace.kind() + " FIRST BY ")
+                .list(trace.keys(), sql::name)
+                .add(" SET ");
+        trace.mark().ifPresent(mark -> {
+            sql.name(mark);
+            if (!trace.marks().isEmpty()) {
+                clause(" TO ", trace.marks().get(0));
+                clause(" DEFAULT ", trace.marks().get(1));
+            }
+            sql.add(" USING ");
+        });
+        sql.name(trace.column());
     }
 
     private void clause(String words, Expression expression) {

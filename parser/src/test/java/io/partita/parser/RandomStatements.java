@@ -173,6 +173,18 @@ final class RandomStatements {
     }
 
     private Query.CommonTable commonTable() {
+        if (dice.chance(20)) {
+            Query.TraceKind kind = dice.pick(Query.TraceKind.values());
+            Query.Trace trace = new Query.Trace(
+                    kind,
+                    dice.list(1, 2, dice::name),
+                    dice.name(),
+                    dice.maybe(kind == Query.TraceKind.CYCLE ? 100 : 0, dice::name),
+                    List.of(),
+                    NONE);
+            return new Query.CommonTable(
+                    dice.name(), List.of(), queries.query(1), Optional.empty(), List.of(trace), NONE);
+        }
         return dice.chance(50)
                 ? queries.commonTable(2)
                 : new Query.CommonTable(dice.name(), List.of(), Query.of(new Query.Effect(update(), NONE)), NONE);

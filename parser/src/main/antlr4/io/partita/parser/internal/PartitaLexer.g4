@@ -45,6 +45,7 @@ tokens {
     ORDINALITY,
     QUALIFY,
     NULL_TREATMENT,
+    SEARCH,
     INNER_NULL_TREATMENT,
     PIVOT,
     UNPIVOT,

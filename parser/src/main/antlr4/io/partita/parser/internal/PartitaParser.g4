@@ -65,7 +65,15 @@ with
     ;
 
 commonTable
-    : identifier columnNames? AS (MATERIALIZED | NOT_MATERIALIZED)? QUERY_OPEN (query | insert | update | delete) RPAREN
+    : identifier columnNames? AS (MATERIALIZED | NOT_MATERIALIZED)? QUERY_OPEN (query | insert | update | delete) RPAREN search? cycle?
+    ;
+
+search
+    : SEARCH IDENTIFIER FIRST BY keys+=identifier (COMMA keys+=identifier)* SET column=identifier
+    ;
+
+cycle
+    : CYCLE keys+=identifier (COMMA keys+=identifier)* SET mark=identifier (TO literal DEFAULT literal)? USING column=identifier
     ;
 
 queryBody

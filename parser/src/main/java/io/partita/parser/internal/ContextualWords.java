@@ -135,8 +135,16 @@ final class ContextualWords {
         for (int at = with, depth = 0; at < tokens.size(); at++) {
             depth += tokens.type(at) == PartitaLexer.LPAREN ? 1 : tokens.type(at) == PartitaLexer.RPAREN ? -1 : 0;
             int next = tokens.type(at + 1);
+            // SEARCH and CYCLE end with a name after SET and USING.
+            boolean endsTable = tokens.type(at) == PartitaLexer.RPAREN
+                    || tokens.type(at - 1) == PartitaLexer.USING
+                    || (tokens.type(at - 1) == PartitaLexer.SET
+                            && next != PartitaLexer.TO
+                            && next != PartitaLexer.USING);
             if (depth == 0
-                    && tokens.type(at) == PartitaLexer.RPAREN
+                    && endsTable
+                    && next != PartitaLexer.SEARCH
+                    && next != PartitaLexer.CYCLE
                     && next != PartitaLexer.AS
                     && next != PartitaLexer.COMMA) {
                 return next == PartitaLexer.INSERT

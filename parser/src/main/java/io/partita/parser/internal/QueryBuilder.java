@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
@@ -130,7 +131,31 @@ final class QueryBuilder {
                 table.MATERIALIZED() == null && table.NOT_MATERIALIZED() == null
                         ? Optional.empty()
                         : Optional.of(table.MATERIALIZED() != null),
+                Stream.concat(
+                                Stream.ofNullable(table.search()).map(this::trace),
+                                Stream.ofNullable(table.cycle()).map(this::trace))
+                        .toList(),
                 source.position(table));
+    }
+
+    private Query.Trace trace(PartitaParser.SearchContext search) {
+        return new Query.Trace(
+                Query.TraceKind.valueOf(Words.upperCase(search.IDENTIFIER().getText())),
+                builders.names().names(search.keys),
+                builders.names().name(search.column),
+                Optional.empty(),
+                List.of(),
+                source.position(search));
+    }
+
+    private Query.Trace trace(PartitaParser.CycleContext cycle) {
+        return new Query.Trace(
+                Query.TraceKind.CYCLE,
+                builders.names().names(cycle.keys),
+                builders.names().name(cycle.column),
+                Optional.of(builders.names().name(cycle.mark)),
+                cycle.literal().stream().map(builders.literals()::literal).toList(),
+                source.position(cycle));
     }
 
     private Optional<Expression> limit(PartitaParser.LimitsContext context) {

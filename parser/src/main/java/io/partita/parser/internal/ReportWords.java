@@ -152,6 +152,10 @@ final class ReportWords {
         int next = tokens.type(at + 1);
         if (at == 0 && word(at).equals("COPY")) {
             tokens.setType(at, PartitaLexer.COPY);
+        } else if (tokens.type(at + 2) == PartitaLexer.FIRST
+                && word(at).equals("SEARCH")
+                && (word(at + 1).equals("DEPTH") || word(at + 1).equals("BREADTH"))) {
+            tokens.setType(at, PartitaLexer.SEARCH);
         } else if (next == PartitaLexer.LPAREN && TABLE_FUNCTIONS.contains(word(at))) {
             tokens.setType(at, beginsRelation(at) ? PartitaLexer.TABLE_FUNCTION : PartitaLexer.IDENTIFIER);
         } else if (next == PartitaLexer.NULLS && word(at).equals("RESPECT")) {

@@ -48,8 +48,22 @@ public record Query(
 
     /** {@code name (columns) AS [[NOT] MATERIALIZED] (query)}. */
     public record CommonTable(
-            Identifier name, List<Identifier> columns, Query query, Optional<Boolean> materialized, Position position)
+            Identifier name,
+            List<Identifier> columns,
+            Query query,
+            Optional<Boolean> materialized,
+            List<Trace> traces,
+            Position position)
             implements Node {
+        public CommonTable(
+                Identifier name,
+                List<Identifier> columns,
+                Query query,
+                Optional<Boolean> materialized,
+                Position position) {
+            this(name, columns, query, materialized, List.of(), position);
+        }
+
         public CommonTable(Identifier name, List<Identifier> columns, Query query, Position position) {
             this(name, columns, query, Optional.empty(), position);
         }
@@ -57,6 +71,27 @@ public record Query(
         public CommonTable {
             columns = List.copyOf(columns);
         }
+    }
+
+    /**
+     * {@code SEARCH DEPTH FIRST BY keys SET column}, or {@code CYCLE keys SET mark TO yes DEFAULT no USING column}.
+     *
+     * @param mark only of CYCLE
+     * @param marks the values of the mark with and without a cycle; empty for TRUE and FALSE
+     */
+    public record Trace(
+            TraceKind kind,
+            List<Identifier> keys,
+            Identifier column,
+            Optional<Identifier> mark,
+            List<Expression> marks,
+            Position position)
+            implements Node {}
+
+    public enum TraceKind {
+        DEPTH,
+        BREADTH,
+        CYCLE
     }
 
     /** What a query is made of. */
