@@ -1,8 +1,9 @@
 package io.partita.planner;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lease.Leases;
-import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
@@ -147,9 +148,13 @@ public final class QueryEngine implements AutoCloseable {
         return commit.resolve(store);
     }
 
-    /** The same for the {@linkplain Commit#request request} of a commit that another process has sent. */
-    public Resolution resolve(TransactWriteRequest request) {
-        return Commit.resolve(request, store);
+    /** The same for a commit that another process has sent, as {@link ItemStore#settle} says. */
+    public Resolution settle(RequestToken token) {
+        try {
+            return store.settle(token) ? Resolution.COMMITTED : Resolution.NOT_COMMITTED;
+        } catch (StoreException undecided) {
+            return Resolution.UNKNOWN;
+        }
     }
 
     /** Whether several items are written all or nothing. */

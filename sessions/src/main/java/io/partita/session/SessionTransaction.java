@@ -19,7 +19,7 @@ public interface SessionTransaction extends ExecutionScope {
     /** Takes back what was written since the savepoint at a position. */
     void restore(int position);
 
-    /** Ends the transaction, and returns what has to be sent, or null if there is nothing to write or check. */
+    /** Ends the transaction, and returns what has to be sent, or null if there is nothing. The token is a random UUID. */
     @Nullable
     SessionCommit end(String token);
 

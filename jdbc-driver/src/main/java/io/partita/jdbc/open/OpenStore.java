@@ -8,11 +8,11 @@ import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.planner.QueryEngine;
+import io.partita.session.client.DefinitionMark;
 import io.partita.session.client.SessionSource;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** A store, and the caches and query layers over it that connections have asked for. Safe to share between threads. */
@@ -21,7 +21,7 @@ final class OpenStore {
     private final Map<Layer, QueryEngine> engines = new ConcurrentHashMap<>();
     private final Map<CacheOptions, Cache> caches = new ConcurrentHashMap<>();
 
-    private final AtomicLong lastDefinition = new AtomicLong();
+    private final DefinitionMark lastDefinition = new DefinitionMark();
 
     private record Layer(String prefix, @Nullable CacheOptions cache) {}
 

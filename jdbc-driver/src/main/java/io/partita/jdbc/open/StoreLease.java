@@ -39,11 +39,15 @@ public final class StoreLease implements AutoCloseable {
     public SqlSession session(ConnectionSettings settings) {
         LocalSession local = new LocalSession(engine(settings));
         String execution = settings.text(ConnectionProperty.EXECUTION);
-        SessionSource source = execution.equals("driver") || settings.cache() != null
-                ? null
-                : store.sessions(
-                        settings.text(ConnectionProperty.TABLE_PREFIX),
-                        Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)));
+        // A session makes no requests that the driver could repeat.
+        boolean setsRetries =
+                !settings.text(ConnectionProperty.RETRIES).equals(ConnectionProperty.RETRIES.defaultValue());
+        SessionSource source =
+                execution.equals("driver") || (execution.equals("auto") && setsRetries) || settings.cache() != null
+                        ? null
+                        : store.sessions(
+                                settings.text(ConnectionProperty.TABLE_PREFIX),
+                                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)));
         RemoteSession remote = source == null ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(

@@ -66,7 +66,7 @@ final class RemoteExecution {
         private boolean isClosed;
 
         FetchedRows(Payload.Rows first) {
-            this.columns = first.columns();
+            this.columns = first.columns().all();
             this.page = first;
         }
 

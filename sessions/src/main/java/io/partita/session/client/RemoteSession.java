@@ -2,11 +2,14 @@ package io.partita.session.client;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -23,11 +26,12 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session in a server. It moves to another node when its own ends it, and runs its statements in this process while no node gives it
- * a session. A query that follows changes always runs here, because it would take the turn of all other statements.
+ * A session in a server. It moves to another node when its own ends it. A statement runs in this process if no node gives a session, or if the
+ * session cannot take it now. A query that follows changes always runs here, because it would take the turn of all other statements.
  */
 public final class RemoteSession implements SqlSession {
     private static final int ATTEMPTS = 3;
@@ -52,18 +56,26 @@ public final class RemoteSession implements SqlSession {
 
     /** Asks for a session unless there is one, and returns whether there is one now. */
     public boolean connect() {
-        return channel() != null;
+        return channel(CallLimit.current()) != null;
     }
 
-    private synchronized @Nullable SessionChannel channel() {
+    private synchronized @Nullable SessionChannel channel(CallLimit limit) {
         if (isClosed) {
             throw new QueryException(QueryErrorCode.SESSION_CLOSED, "the connection is closed");
         } else if ((channel == null || !channel.isOpen()) && !isRefused()) {
-            SessionLink link = source.dialler().dial(Messages.PROTOCOL, source.tablePrefix());
+            SessionLink link = dial(limit);
             channel = link == null ? null : new SessionChannel(link, source);
             nextDial = source.nanoTime().getAsLong() + (link == null ? REFUSAL_NANOS : 0);
         }
         return channel;
+    }
+
+    private @Nullable SessionLink dial(CallLimit limit) {
+        try {
+            return limit.apply(() -> source.dialler().dial(Messages.PROTOCOL, source.tablePrefix()));
+        } catch (StoreException unreachable) {
+            throw QueryException.of(unreachable);
+        }
     }
 
     private boolean isRefused() {
@@ -72,50 +84,74 @@ public final class RemoteSession implements SqlSession {
 
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        RemoteExecution remote = run(query, List.of(parameters), false, execution);
-        return remote == null ? local.execute(query, parameters, execution) : remote.outcome();
+        return run(
+                query,
+                request(query, List.of(parameters), false, execution, SessionRequest.Mode.AUTO_COMMIT),
+                execution,
+                remote -> remote == null ? local.execute(query, parameters, execution) : remote.outcome());
     }
 
     @Override
     public List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        RemoteExecution remote = run(query, parameters, true, execution);
-        return remote == null ? local.executeEach(query, parameters, execution) : remote.batch();
+        return BatchParts.execute(
+                parameters,
+                part -> run(
+                        query,
+                        request(query, part, true, execution, SessionRequest.Mode.AUTO_COMMIT),
+                        execution,
+                        remote -> remote == null ? local.executeEach(query, part, execution) : remote.batch()));
     }
 
-    /** Null if the statement has to run in this process. */
-    private @Nullable RemoteExecution run(
+    /** @param result gets null if it has to run the statement in this process */
+    private <T> T run(
             PreparedQuery query,
-            List<List<@Nullable AttributeValue>> parameters,
-            boolean isBatch,
-            Execution execution) {
-        StatementEffect effect = StatementEffect.of(query.lastPlan());
-        if (effect == StatementEffect.FOLLOWS) {
-            return null;
-        }
+            SessionRequest.Execute request,
+            Execution execution,
+            Function<@Nullable RemoteExecution, T> result) {
+        Plan plan = query.lastPlan();
+        StatementEffect effect = StatementEffect.of(plan);
+        Answered answered = null;
         boolean isLocal = false;
         try {
-            Answered answered = atAnyNode(
-                    request(query, parameters, isBatch, execution, SessionRequest.Mode.AUTO_COMMIT),
-                    execution,
-                    effect == StatementEffect.READS);
-            isLocal = answered == null;
-            return isLocal ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+            answered = effect == StatementEffect.FOLLOWS
+                    ? null
+                    : atAnyNode(request, execution, effect == StatementEffect.READS);
+            isLocal = answered == null || isUnwritten(plan, answered.reply());
+            return result.apply(isLocal ? null : new RemoteExecution(answered.channel(), execution, answered.reply()));
         } finally {
+            if (effect == StatementEffect.DEFINES) {
+                source.definition()
+                        .advance(
+                                request.definition(),
+                                answered == null ? 0 : answered.reply().definition());
+            }
             // The catalog of this process still describes statements and tables.
             if (!isLocal && effect == StatementEffect.DEFINES) {
                 local.engine().catalog().invalidateAll();
-            } else if (!isLocal && query.lastPlan() instanceof Plan.Writing writing) {
-                wrote(writing.write().table().name(), parameters.size());
+            } else if (!isLocal && plan instanceof Plan.Writing writing) {
+                wrote(writing.write().table().name(), request.parameters().size());
             }
         }
+    }
+
+    /** Whether a node has refused the write of one row because it cannot reach the data. The driver then asks the other nodes. */
+    private static boolean isUnwritten(Plan plan, Reply reply) {
+        return plan instanceof Plan.Writing writing
+                && isCutOff(reply)
+                && PlanExecutor.isSentTogether(writing.write())
+                && reply.tally().consumed().writeUnits() == 0;
+    }
+
+    QueryEngine engine() {
+        return local.engine();
     }
 
     void wrote(String table, long items) {
         local.engine().catalog().wrote(table, items);
     }
 
-    SessionRequest request(
+    SessionRequest.Execute request(
             PreparedQuery query,
             List<List<@Nullable AttributeValue>> parameters,
             boolean isBatch,
@@ -134,34 +170,32 @@ public final class RemoteSession implements SqlSession {
      * Makes a request that depends on no earlier one.
      *
      * @param isRepeatable whether it leaves nothing behind in a session that is lost
-     * @return null if there is no session, and nothing has happened
+     * @return null if nothing has happened, and the request is left to this process
      */
     @Nullable
     Answered atAnyNode(SessionRequest request, CallLimit limit, boolean isRepeatable) {
-        for (int attempt = 1; ; attempt++) {
-            SessionChannel current = channel();
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            SessionChannel current = channel(limit);
             if (current == null) {
                 return null;
             }
             try {
-                Reply reply = current.exchange(request, limit);
-                if (reply.definition() != 0) {
-                    source.definition().set(reply.definition());
-                }
-                if (isCutOff(reply)) {
+                Reply reply = current.offer(request, limit);
+                if (reply == null) {
+                    return null;
+                } else if (isCutOff(reply)) {
                     current.abandon();
                 }
-                if (!isCutOff(reply) || !isRepeatable || attempt > 1) {
-                    return new Answered(current, reply);
-                }
+                return isRepeatable && isCutOff(reply) ? null : new Answered(current, reply);
             } catch (SessionLost lost) {
                 if (lost.mayHaveRun() && !isRepeatable) {
                     throw lost.ofWrite();
-                } else if (lost.isStopped() || attempt == ATTEMPTS) {
+                } else if (lost.isStopped()) {
                     throw lost.ofRead();
                 }
             }
         }
+        return null;
     }
 
     private static boolean isCutOff(Reply reply) {

@@ -2,25 +2,22 @@ package io.partita.session.client;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.planner.PreparedQuery;
-import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
-import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
 import io.partita.session.StatementEffect;
-import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +31,7 @@ final class RemoteTransaction implements SessionTransaction {
     private volatile @Nullable SessionChannel channel;
     private volatile boolean isLocal;
     private volatile boolean hasBegun;
+    private volatile @Nullable Execution running;
 
     /** Guarded by this, which a request holds until its reply. */
     private boolean hasEnded;
@@ -56,14 +54,21 @@ final class RemoteTransaction implements SessionTransaction {
     @Override
     public List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        RemoteExecution remote = run(session.request(query, parameters, true, execution, mode), execution);
-        return remote == null ? local.executeEach(query, parameters, execution) : remote.batch();
+        return BatchParts.execute(parameters, part -> {
+            RemoteExecution remote = run(session.request(query, part, true, execution, mode), execution);
+            return remote == null ? local.executeEach(query, part, execution) : remote.batch();
+        });
     }
 
-    private @Nullable RemoteExecution run(SessionRequest request, Execution execution) {
+    private synchronized @Nullable RemoteExecution run(SessionRequest request, Execution execution) {
         hasBegun = true;
-        RemoteSession.Answered answered = ask(request, execution);
-        return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+        running = execution;
+        try {
+            RemoteSession.Answered answered = ask(request, execution);
+            return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+        } finally {
+            running = null;
+        }
     }
 
     /** Null if the transaction runs in this process. */
@@ -81,6 +86,9 @@ final class RemoteTransaction implements SessionTransaction {
         }
         RemoteSession.Answered answered = isLocal ? null : session.atAnyNode(request, limit, true);
         isLocal = answered == null;
+        if (isLocal && bound != null) {
+            bound.release(new SessionRequest.Discard());
+        }
         channel = answered == null ? null : answered.channel();
         return answered;
     }
@@ -131,57 +139,25 @@ final class RemoteTransaction implements SessionTransaction {
     public synchronized @Nullable SessionCommit end(String token) {
         hasEnded = true;
         SessionChannel bound = channel;
-        if (bound == null) {
-            return local.end(token);
-        }
-        try {
-            return finish(bound, new SessionRequest.End(token)) instanceof Payload.Ended ended
-                    ? new RemoteCommit(session, bound, token, ended.commit())
-                    : null;
-        } catch (SessionLost lost) {
-            if (bound.held() == Reply.Held.NOTHING) {
-                return null;
-            }
-            throw lost.ofTransaction();
-        }
+        return bound == null
+                ? local.end(token)
+                : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)));
     }
 
-    /** Takes a step of a commit. A transaction whose step fails must not stay in the server. */
-    private static Payload finish(SessionChannel channel, SessionRequest step) throws SessionLost {
-        try {
-            return channel.exchange(step, CallLimit.current()).orThrow();
-        } catch (QueryException failure) {
-            channel.release(new SessionRequest.Discard());
-            throw failure;
-        }
-    }
-
+    /** Stops another thread's statement first, which may be waiting for a lock. */
     @Override
-    public synchronized void discard() {
-        hasEnded = true;
-        local.discard();
-        SessionChannel bound = channel;
-        if (bound != null) {
-            bound.release(new SessionRequest.Discard());
+    public void discard() {
+        Execution statement = running;
+        if (statement != null) {
+            statement.cancel();
         }
-    }
-
-    private record RemoteCommit(
-            RemoteSession session, SessionChannel channel, String token, TransactWriteRequest request)
-            implements SessionCommit {
-        @Override
-        public void send(SessionOptions options) {
-            try {
-                finish(channel, new SessionRequest.Send(options));
-            } catch (SessionLost lost) {
-                throw lost.mayHaveRun() ? lost.ofWrite() : lost.ofTransaction();
+        synchronized (this) {
+            hasEnded = true;
+            local.discard();
+            SessionChannel bound = channel;
+            if (bound != null) {
+                bound.release(new SessionRequest.Discard());
             }
-            request.writes().forEach(write -> session.wrote(write.table(), 1));
-        }
-
-        @Override
-        public Resolution resolve(QueryEngine asking) {
-            return asking.resolve(request);
         }
     }
 }

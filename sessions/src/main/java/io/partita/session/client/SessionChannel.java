@@ -11,6 +11,8 @@ import io.partita.session.wire.Messages;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.io.IOException;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,11 +26,23 @@ final class SessionChannel {
     /** A server keeps a connection for twice this time after its farewell. */
     private static final long TRUSTED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
+    /** With this many open results, further ones should take the memory of the client. */
+    private static final int MANY_RESULTS = 100;
+
+    /** A caller who has stopped waits only for this part of the silence time-out. */
+    private static final int SILENCE_PARTS = 4;
+
     private final SessionLink link;
     private final SessionSource source;
     private final ReentrantLock turn = new ReentrantLock();
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
     private volatile Reply.Held held = Reply.Held.NOTHING;
+    private final Messages messages = new Messages();
+
+    /** Requests that free something, and wait for the turn. They go before any other. */
+    private final Queue<SessionRequest> releases = new ConcurrentLinkedQueue<>();
+
+    private int openResults;
     private long lastSign;
 
     SessionChannel(SessionLink link, SessionSource source) {
@@ -57,8 +71,46 @@ final class SessionChannel {
      * @throws QueryException if it was not sent, and the session goes on
      */
     Reply exchange(SessionRequest request, CallLimit limit) throws SessionLost {
-        SessionFrame frame = Messages.of(request);
-        awaitTurn(limit);
+        if (turn.isHeldByCurrentThread()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "a progress listener cannot fetch rows or go on with a transaction in the session that it reports on; use another connection");
+        }
+        while (!tryTurn(limit)) {
+            // Each attempt looks at the limit.
+        }
+        try {
+            sendReleases();
+            return roundTrip(messages.of(request), limit);
+        } finally {
+            endTurn();
+        }
+    }
+
+    /** The same for a request that the driver can also execute. Returns null if the session is in use, is crowded, or does not take it. */
+    @Nullable
+    Reply offer(SessionRequest request, CallLimit limit) throws SessionLost {
+        if (turn.isHeldByCurrentThread() || !tryTurn(limit)) {
+            return null;
+        }
+        try {
+            sendReleases();
+            SessionFrame frame = openResults < MANY_RESULTS ? frameIfFits(request) : null;
+            return frame == null ? null : roundTrip(frame, limit);
+        } finally {
+            endTurn();
+        }
+    }
+
+    private @Nullable SessionFrame frameIfFits(SessionRequest request) {
+        try {
+            return messages.of(request);
+        } catch (QueryException tooLarge) {
+            return null;
+        }
+    }
+
+    private Reply roundTrip(SessionFrame frame, CallLimit limit) throws SessionLost {
         boolean isSent = false;
         try {
             requireOpen();
@@ -66,6 +118,7 @@ final class SessionChannel {
             isSent = true;
             Reply reply = awaitReply(limit);
             held = reply.held();
+            openResults = reply.openResults();
             return reply;
         } catch (IOException | StoreException broken) {
             link.avoidNode();
@@ -74,43 +127,51 @@ final class SessionChannel {
             // The next request would take this one's reply for its own.
             close("the client failed while it waited for a reply");
             throw failure;
-        } finally {
-            turn.unlock();
         }
     }
 
-    /** Makes a request that frees something in the server. The end of the session frees it too. */
+    /** Frees something in the server, without waiting for another thread's request. The end of the session frees it too. */
     void release(SessionRequest request) {
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            exchange(request, CallLimit.none());
-        } catch (SessionLost | QueryException failure) {
-            close(String.valueOf(failure.getMessage()));
-        } finally {
-            if (wasInterrupted) {
-                Thread.currentThread().interrupt();
+        releases.add(request);
+        releaseIfIdle();
+    }
+
+    private void endTurn() {
+        turn.unlock();
+        releaseIfIdle();
+    }
+
+    private void releaseIfIdle() {
+        while (!releases.isEmpty() && !turn.isHeldByCurrentThread() && turn.tryLock()) {
+            try {
+                sendReleases();
+            } finally {
+                turn.unlock();
             }
         }
     }
 
-    private void awaitTurn(CallLimit limit) {
-        if (turn.isHeldByCurrentThread()) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_STATEMENT,
-                    "a progress listener cannot use the session that it reports on; use another connection");
-        }
-        while (true) {
-            RuntimeException stop = limit.reasonOfThisThread();
-            if (stop != null) {
-                throw QueryException.of(CallLimit.stopped(stop));
-            }
+    private void sendReleases() {
+        for (SessionRequest next = releases.poll(); next != null; next = releases.poll()) {
             try {
-                if (turn.tryLock(STEP_MILLIS, TimeUnit.MILLISECONDS)) {
-                    return;
-                }
-            } catch (InterruptedException interruption) {
-                Thread.currentThread().interrupt();
+                roundTrip(messages.of(next), CallLimit.none());
+            } catch (SessionLost lost) {
+                // The next request meets the same end.
             }
+        }
+    }
+
+    /** Waits one step for the turn. */
+    private boolean tryTurn(CallLimit limit) {
+        RuntimeException stop = limit.reasonOfThisThread();
+        if (stop != null) {
+            throw QueryException.of(CallLimit.stopped(stop));
+        }
+        try {
+            return turn.tryLock(STEP_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -149,7 +210,7 @@ final class SessionChannel {
                 wait.unansweredSteps = -1;
             }
             if (frame != null && frame.type() == Messages.REPLY) {
-                return Messages.reply(frame);
+                return messages.reply(frame);
             }
             wait.look();
         }
@@ -183,7 +244,8 @@ final class SessionChannel {
                 link.send(Messages.signal(Messages.HEARTBEAT));
                 unansweredSteps = 0;
             } else if (unansweredSteps >= 0
-                    && ++unansweredSteps * STEP_MILLIS > source.silence().toMillis()) {
+                    && ++unansweredSteps * STEP_MILLIS
+                            > source.silence().toMillis() / (stop == null ? 1 : SILENCE_PARTS)) {
                 link.avoidNode();
                 throw lost("the server does not answer; silenceTimeout says how long the driver waits", true, stop);
             }

@@ -6,7 +6,6 @@ import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.planner.model.type.ColumnDescription;
 import io.partita.session.StatementEffect;
 import io.partita.session.wire.Failure;
 import io.partita.session.wire.Payload;
@@ -28,6 +27,7 @@ final class ServedStatement {
     /** Rows that come slowly are sent before their page is full. */
     private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long OWN_BYTES = 4 << 10;
     private static final long BYTES_OF_READ_UNIT = 8 << 10;
     private static final long READ_AHEAD_BYTES = 8 << 20;
 
@@ -68,7 +68,8 @@ final class ServedStatement {
 
     /** Operators count their rows. The pages that are read ahead are estimated by what was read so far. */
     long heldBytes() {
-        return requestBytes
+        return OWN_BYTES
+                + requestBytes
                 + execution.held()
                 + Math.min(
                         READ_AHEAD_BYTES, (long) (execution.tally().consumed().readUnits() * BYTES_OF_READ_UNIT));
@@ -83,7 +84,7 @@ final class ServedStatement {
     /** The next rows. Pages grow, so that a reader of a few rows causes little work. The caller closes a result that has no rest. */
     Payload.Rows page(long number, Function<QueryException, Failure> explained) {
         RowCursor source = Objects.requireNonNull(cursor);
-        List<ColumnDescription> columns = rowsSent == 0 ? source.columns() : List.of();
+        Payload.Columns columns = new Payload.Columns(rowsSent == 0 ? source.columns() : List.of());
         long most = Math.min(
                 MAX_PAGE_ROWS,
                 execution.fetchSize() > 0 ? execution.fetchSize() : Math.max(FIRST_PAGE_ROWS, 2 * rowsSent));
@@ -115,7 +116,7 @@ final class ServedStatement {
             while (returned.next()) {
                 rows.add(row(returned));
             }
-            return new Payload.Rows(returned.columns(), rows, 0, null);
+            return new Payload.Rows(new Payload.Columns(returned.columns()), rows, 0, null);
         }
     }
 

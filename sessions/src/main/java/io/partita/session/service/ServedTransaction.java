@@ -1,5 +1,7 @@
 package io.partita.session.service;
 
+import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -9,13 +11,13 @@ import io.partita.session.LocalTransaction;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of a session in a server, from its first request until its commit is sent. Any thread may measure it. */
 final class ServedTransaction {
     private final UserWorkspace workspace;
     private volatile @Nullable LocalTransaction current;
-    private @Nullable LocalCommit commit;
 
     ServedTransaction(UserWorkspace workspace) {
         this.workspace = workspace;
@@ -23,7 +25,7 @@ final class ServedTransaction {
 
     /** The transaction, which begins if there is none. */
     LocalTransaction in(SessionRequest.Mode mode) {
-        require(commit == null, "the transaction has ended");
+
         LocalTransaction transaction = current;
         if (transaction == null) {
             transaction = new LocalSession(workspace.engine()).begin(mode.isolation());
@@ -54,36 +56,38 @@ final class ServedTransaction {
         transaction.restore(position);
     }
 
-    Payload end(String token) {
+    Payload commit(String token, SessionOptions options) {
+        require(new RequestToken(token).isUnique(), "the commit has no unique token");
         LocalTransaction ending = current;
-        require(commit == null, "the transaction has ended");
         try {
             // There is none if all its statements have failed while they were prepared.
-            commit = ending == null ? null : ending.end(token);
-            return commit == null
-                    ? new Payload.Done()
-                    : new Payload.Ended(commit.commit().request());
-        } finally {
+            LocalCommit commit = ending == null ? null : ending.end(token);
             if (commit == null) {
                 discard();
+                return new Payload.Committed(List.of());
             }
+            send(commit, options);
+            return new Payload.Committed(commit.commit().tables().toList());
+        } finally {
+            current = null;
         }
     }
 
-    void send(SessionOptions options) {
-        require(commit != null, "there is no commit");
+    /** Only this node has the writes, so it sends them once more before it leaves an unknown outcome to the client. */
+    private void send(LocalCommit commit, SessionOptions options) {
         try {
             commit.send(options);
-        } finally {
-            commit = null;
-            current = null;
+        } catch (QueryException failure) {
+            if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN
+                    || commit.resolve(workspace.engine()) != Resolution.COMMITTED) {
+                throw failure;
+            }
         }
     }
 
     void discard() {
         LocalTransaction ending = current;
         current = null;
-        commit = null;
         if (ending != null) {
             ending.discard();
         }
@@ -96,9 +100,7 @@ final class ServedTransaction {
         } else if (transaction.hasWork()) {
             return Reply.Held.WORK;
         }
-        return commit != null || transaction.savepoints() > 0 || transaction.readsEarlierState()
-                ? Reply.Held.STATE
-                : Reply.Held.NOTHING;
+        return transaction.savepoints() > 0 || transaction.readsEarlierState() ? Reply.Held.STATE : Reply.Held.NOTHING;
     }
 
     long heldBytes() {

@@ -5,7 +5,7 @@ import io.partita.planner.model.session.WorkLimits;
 
 /** The bounds on the sessions of a server, most of which follow from its heap. */
 record SessionLimits(int sessions, long heapBytes) {
-    static final int OPEN_RESULTS = 100;
+    static final int OPEN_RESULTS = 1_000;
     static final int SAVEPOINTS = 10_000;
 
     /** Of the temporary files of all sessions. */

@@ -9,6 +9,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
 import io.partita.session.LocalSession;
 import io.partita.session.StatementEffect;
@@ -18,10 +19,12 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the requests of one session, one at a time, and keeps its transaction and its open results. Any thread may measure it. */
 final class SessionState {
@@ -32,6 +35,7 @@ final class SessionState {
     private final SessionLimits limits;
     private final Consumer<Execution.Progress> progress;
     private final ServedTransaction transaction;
+    private final Messages messages = new Messages();
     private final Stopper stopper = new Stopper();
 
     /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
@@ -42,6 +46,9 @@ final class SessionState {
 
     private long lastNumber;
     private long definition;
+    private long caughtUp;
+    private @Nullable SessionOptions lastAsked;
+    private SessionOptions lastGranted = SessionOptions.DEFAULT;
 
     SessionState(UserWorkspace workspace, SessionLimits limits, Consumer<SessionFrame> client) {
         this.workspace = workspace;
@@ -58,7 +65,7 @@ final class SessionState {
         definition = 0;
         requestBytes.set(3L * frame.body().length);
         try {
-            return reply(perform(Messages.request(frame, this::makeRoom)));
+            return reply(perform(messages.request(frame, this::makeRoom)));
         } catch (QueryException failure) {
             return failed(failure);
         } catch (StoreException failure) {
@@ -92,13 +99,14 @@ final class SessionState {
 
     private SessionFrame reply(Payload result) {
         ServedStatement statement = stopper.statement();
-        return Messages.of(new Reply(
+        return messages.of(new Reply(
                 result,
                 statement == null
                         ? Execution.Tally.NOTHING
                         : statement.execution().tally(),
                 statement == null ? List.of() : statement.execution().warnings(),
                 transaction.held(),
+                results.size(),
                 definition));
     }
 
@@ -109,24 +117,31 @@ final class SessionState {
             return fetch(fetch.result());
         } else if (request instanceof SessionRequest.Explain explain) {
             return explain(explain);
-        } else if (request instanceof SessionRequest.End end) {
-            return transaction.end(end.token());
+        } else if (request instanceof SessionRequest.Commit commit) {
+            return transaction.commit(commit.token(), granted(commit.options()));
         } else if (request instanceof SessionRequest.Close close) {
             closeResult(close.result());
         } else if (request instanceof SessionRequest.Save save) {
             transaction.save(save.mode(), save.position());
         } else if (request instanceof SessionRequest.Restore restore) {
             transaction.restore(restore.position());
-        } else if (request instanceof SessionRequest.Send send) {
-            transaction.send(limits.granted(send.options()));
+
         } else if (request instanceof SessionRequest.Discard) {
             transaction.discard();
         }
         return new Payload.Done();
     }
 
+    private SessionOptions granted(SessionOptions asked) {
+        if (!Objects.equals(asked, lastAsked)) {
+            lastGranted = limits.granted(asked);
+            lastAsked = asked;
+        }
+        return lastGranted;
+    }
+
     private PreparedQuery.Source granted(PreparedQuery.Source asked) {
-        return new PreparedQuery.Source(asked.text(), limits.granted(asked.options()), asked.returned(), asked.times());
+        return new PreparedQuery.Source(asked.text(), granted(asked.options()), asked.returned(), asked.times());
     }
 
     private Payload explain(SessionRequest.Explain request) {
@@ -143,7 +158,10 @@ final class SessionState {
                 new ServedStatement(source.options(), request.settings(), requestBytes.getAndSet(0));
         statement.execution().onProgress(progress);
         stopper.watch(statement);
-        workspace.catchUp(request.definition());
+        if (request.definition() != caughtUp) {
+            workspace.catchUp(request.definition());
+            caughtUp = request.definition();
+        }
 
         return statement.execution().apply(() -> run(source.prepareIn(workspace.engine()), request, statement));
     }

@@ -21,7 +21,7 @@ final class UserWorkspace {
     private final String prefix;
     private final Set<Long> definitions = new LinkedHashSet<>();
     private @Nullable ItemStore store;
-    private @Nullable QueryEngine engine;
+    private volatile @Nullable QueryEngine engine;
 
     UserWorkspace(SessionService.User user, String prefix) {
         this.user = user;
@@ -29,7 +29,12 @@ final class UserWorkspace {
     }
 
     /** The first statement opens it, because the thread of a handshake must not wait. */
-    synchronized QueryEngine engine() {
+    QueryEngine engine() {
+        QueryEngine opened = engine;
+        return opened == null ? open() : opened;
+    }
+
+    private synchronized QueryEngine open() {
         if (engine == null) {
             store = user.openStore(prefix);
             engine = new QueryEngine(prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix)));

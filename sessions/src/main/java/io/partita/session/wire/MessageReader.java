@@ -20,10 +20,12 @@ final class MessageReader {
     private static final int MAX_NUMBER_BYTES = 17;
 
     final ByteReader bytes;
+    final RecentParts recent;
     private final IntConsumer elements;
     private int depth;
 
-    MessageReader(byte[] body, IntConsumer elements) {
+    MessageReader(byte[] body, RecentParts recent, IntConsumer elements) {
+        this.recent = recent;
         this.bytes = new ByteReader(body, 0, body.length, "A message of the session");
         this.elements = elements;
     }
@@ -96,6 +98,9 @@ final class MessageReader {
 
     private BigDecimal number() {
         int scale = bytes.readSignedInt();
+        if (bytes.readFlag()) {
+            return BigDecimal.valueOf(bytes.readSignedLong(), scale);
+        }
         byte[] digits = bytes.readBytes();
         if (digits.length > MAX_NUMBER_BYTES) {
             throw bytes.corrupt("a number has " + digits.length + " bytes");

@@ -3,6 +3,7 @@ package io.partita.session.wire;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Numbers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
@@ -17,7 +18,12 @@ final class MessageWriter {
     static final List<AttributeType> TYPES = List.of(AttributeType.values());
 
     final ByteWriter bytes = new ByteWriter(256);
+    final RecentParts recent;
     private int depth;
+
+    MessageWriter(RecentParts recent) {
+        this.recent = recent;
+    }
 
     <T extends @Nullable Object> void all(Collection<T> elements, Consumer<T> element) {
         if (++depth > MessageReader.MAX_DEPTH) {
@@ -41,12 +47,13 @@ final class MessageWriter {
         }
     }
 
+    @SuppressWarnings("EnumOrdinal") // The name of the protocol changes with the order.
     void value(@Nullable AttributeValue value) {
         if (value == null) {
             bytes.writeVariable(TYPES.size());
             return;
         }
-        bytes.writeVariable(TYPES.indexOf(value.type()));
+        bytes.writeVariable(value.type().ordinal());
         switch (value.type()) {
             case NULL -> {}
             case BOOL -> flag(((AttributeValue.BooleanValue) value).value());
@@ -71,6 +78,11 @@ final class MessageWriter {
 
     private void number(BigDecimal number) {
         bytes.writeSigned(number.scale());
-        bytes.writeBytes(number.unscaledValue().toByteArray());
+        flag(Numbers.isShort(number));
+        if (Numbers.isShort(number)) {
+            bytes.writeSigned(Numbers.digits(number));
+        } else {
+            bytes.writeBytes(number.unscaledValue().toByteArray());
+        }
     }
 }

@@ -4,13 +4,14 @@ import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import java.util.function.IntConsumer;
 
 /**
- * The frames of a session. Their types are characters that PostgreSQL's protocol does not use. A method that reads a frame fails
- * with CORRUPTION if the frame is malformed or passes a bound.
+ * The frames of one end of a session, which it has to write and read in their order. Their types are characters that PostgreSQL's protocol
+ * does not use. A method that reads a frame fails with CORRUPTION if the frame is malformed or passes a bound. For one thread at a time.
  */
 public final class Messages {
     public static final byte REQUEST = '?';
@@ -29,10 +30,11 @@ public final class Messages {
     public static final byte FAREWELL = '.';
 
     /** Raise this if the meaning of a message or the bytes of a leaf change. A change of a record changes the protocol by itself. */
-    private static final int REVISION = 1;
+    private static final int REVISION = 2;
 
-    private static final RecordCodec<SessionRequest> REQUESTS = new RecordCodec<>(SessionRequest.class, false);
-    private static final RecordCodec<Reply> REPLIES = new RecordCodec<>(Reply.class, true);
+    private static final RecordCodec<SessionRequest> REQUESTS = new RecordCodec<>(
+            SessionRequest.class, false, SessionOptions.class, SessionRequest.Settings.class, String.class);
+    private static final RecordCodec<Reply> REPLIES = new RecordCodec<>(Reply.class, true, Payload.Columns.class);
     private static final RecordCodec<Execution.Progress> REPORTS = new RecordCodec<>(Execution.Progress.class, false);
 
     /** A driver gets a session only from a server that has the same messages. */
@@ -40,7 +42,8 @@ public final class Messages {
             + UUID.nameUUIDFromBytes(
                     (REQUESTS.shape() + REPLIES.shape() + REPORTS.shape()).getBytes(StandardCharsets.UTF_8));
 
-    private Messages() {}
+    private final RecentParts ofRequests = REQUESTS.recentParts(2 << 10);
+    private final RecentParts ofReplies = REPLIES.recentParts(8 << 10);
 
     public static SessionFrame signal(byte type) {
         return new SessionFrame(type, new byte[0]);
@@ -59,8 +62,8 @@ public final class Messages {
      *
      * @throws QueryException LIMIT_EXCEEDED if no server takes it
      */
-    public static SessionFrame of(SessionRequest request) {
-        byte[] body = REQUESTS.write(request);
+    public SessionFrame of(SessionRequest request) {
+        byte[] body = REQUESTS.write(request, ofRequests);
         if (body.length > SessionFrame.MAX_REQUEST_BYTES) {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
@@ -71,12 +74,12 @@ public final class Messages {
         return new SessionFrame(REQUEST, body);
     }
 
-    public static SessionFrame of(Reply reply) {
-        return new SessionFrame(REPLY, REPLIES.write(reply));
+    public SessionFrame of(Reply reply) {
+        return new SessionFrame(REPLY, REPLIES.write(reply, ofReplies));
     }
 
     public static SessionFrame of(Execution.Progress progress) {
-        return new SessionFrame(PROGRESS, REPORTS.write(progress));
+        return new SessionFrame(PROGRESS, REPORTS.write(progress, REPORTS.recentParts(0)));
     }
 
     /**
@@ -84,15 +87,20 @@ public final class Messages {
      *
      * @param elements gets the size of each collection before it is made, and throws if there is no room for it
      */
-    public static SessionRequest request(SessionFrame frame, IntConsumer elements) {
-        return REQUESTS.read(frame.body(), elements);
+    public SessionRequest request(SessionFrame frame, IntConsumer elements) {
+        return REQUESTS.read(frame.body(), ofRequests, elements);
     }
 
-    public static Reply reply(SessionFrame frame) {
-        return REPLIES.read(frame.body(), count -> {});
+    public Reply reply(SessionFrame frame) {
+        Reply reply = REPLIES.read(frame.body(), ofReplies, count -> {});
+        if (reply.payload() instanceof Payload.Failed) {
+            // The server may not have read the request to its end.
+            ofRequests.forget();
+        }
+        return reply;
     }
 
     public static Execution.Progress progress(SessionFrame frame) {
-        return REPORTS.read(frame.body(), count -> {});
+        return REPORTS.read(frame.body(), REPORTS.recentParts(0), count -> {});
     }
 }

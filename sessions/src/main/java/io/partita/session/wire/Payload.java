@@ -1,7 +1,6 @@
 package io.partita.session.wire;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,18 +19,23 @@ public sealed interface Payload {
      * @param failure what the reader meets after these rows, or null
      */
     record Rows(
-            List<ColumnDescription> columns,
+            Columns columns,
             List<List<@Nullable AttributeValue>> rows,
             long rest,
-            @Nullable Failure failure)
-            implements Payload {}
+            @Nullable Failure failure) implements Payload {}
+
+    record Columns(List<ColumnDescription> all) {
+        public Columns {
+            all = List.copyOf(all);
+        }
+    }
 
     record Explained(String plan) implements Payload {}
 
     record Each(List<Payload> results) implements Payload {}
 
-    /** The commit of a transaction. With it the client can resolve an unknown outcome at any node. */
-    record Ended(TransactWriteRequest commit) implements Payload {}
+    /** The tables that a commit has written or checked. */
+    record Committed(List<String> tables) implements Payload {}
 
     record Failed(Failure failure) implements Payload {}
 }

@@ -1,9 +1,6 @@
 package io.partita.session.wire;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.engine.api.reduction.Reduction;
-import io.partita.engine.api.request.Snapshot;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -17,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -35,9 +33,13 @@ final class RecordCodec<T> {
     private final Map<Type, Part> parts = new HashMap<>();
     private final StringBuilder shape = new StringBuilder(MessageWriter.TYPES.toString());
     private final Part whole;
+    private int recurringTypes;
 
-    /** @param takesNulls whether a component of a record may be null */
-    RecordCodec(Class<T> root, boolean takesNulls) {
+    /**
+     * @param takesNulls whether a component of a record may be null
+     * @param recurring the immutable types whose values are sent only if they are not among the {@link RecentParts}
+     */
+    RecordCodec(Class<T> root, boolean takesNulls, Class<?>... recurring) {
         this.root = root;
         this.takesNulls = takesNulls;
         leaf(boolean.class, MessageWriter::flag, in -> in.bytes.readFlag());
@@ -55,10 +57,9 @@ final class RecordCodec<T> {
                 in -> Duration.ofNanos(in.bytes.readSignedLong()));
         leaf(ZoneId.class, (out, zone) -> out.text(zone.getId()), in -> ZoneId.of(in.text()));
         leaf(AttributeValue.class, MessageWriter::value, MessageReader::value);
-        leaf(Item.class, (out, item) -> out.entries(item.attributes()), in -> Item.of(in.entries()));
-        leaf(Snapshot.class, (out, snapshot) -> out.text(snapshot.id()), in -> new Snapshot(in.text()));
-        // A commit checks the pages that were read, whatever was computed from them.
-        leaf(Reduction.class, (out, reduction) -> {}, in -> null);
+        for (Class<?> type : recurring) {
+            parts.put(type, recurring(part(type), recurringTypes++));
+        }
         this.whole = part(root);
     }
 
@@ -67,20 +68,32 @@ final class RecordCodec<T> {
         return shape.toString();
     }
 
-    byte[] write(T message) {
-        MessageWriter out = new MessageWriter();
-        whole.writer.accept(out, message);
-        return out.bytes.toByteArray();
+    RecentParts recentParts(int maxMessageBytes) {
+        return new RecentParts(recurringTypes, maxMessageBytes);
     }
 
-    T read(byte[] body, IntConsumer elements) {
-        MessageReader in = new MessageReader(body, elements);
+    byte[] write(T message, RecentParts recent) {
+        MessageWriter out = new MessageWriter(recent);
+        try {
+            whole.writer.accept(out, message);
+            recent.keep(out.bytes.length());
+            return out.bytes.toByteArray();
+        } finally {
+            recent.endMessage();
+        }
+    }
+
+    T read(byte[] body, RecentParts recent, IntConsumer elements) {
+        MessageReader in = new MessageReader(body, recent, elements);
         try {
             T message = root.cast(whole.reader.apply(in));
             in.bytes.checkEnd();
+            recent.keep(body.length);
             return message;
         } catch (IllegalArgumentException | ArithmeticException | DateTimeException invalid) {
             throw in.bytes.corrupt("a value in it is not valid");
+        } finally {
+            recent.endMessage();
         }
     }
 
@@ -127,6 +140,31 @@ final class RecordCodec<T> {
         throw new IllegalStateException("a message cannot hold " + type + "; make it a record, or add a leaf for it");
     }
 
+    private static Part recurring(Part whole, int type) {
+        return new Part(
+                (out, value) -> {
+                    int slot = Math.floorMod(value.hashCode(), RecentParts.SLOTS);
+                    boolean isNew = !Objects.equals(value, out.recent.get(type, slot));
+                    out.bytes.writeVariable(slot);
+                    out.flag(isNew);
+                    if (isNew) {
+                        whole.writer.accept(out, value);
+                        out.recent.put(type, slot, value);
+                    }
+                },
+                in -> {
+                    int slot = in.choice(RecentParts.SLOTS);
+                    boolean isNew = in.bytes.readFlag();
+                    Object value = isNew ? whole.reader.apply(in) : in.recent.get(type, slot);
+                    if (value == null) {
+                        throw in.bytes.corrupt("it names a part that was never sent");
+                    } else if (isNew) {
+                        in.recent.put(type, slot, value);
+                    }
+                    return value;
+                });
+    }
+
     private static Part ofMap(Part keys, Part values) {
         return new Part(
                 (out, map) -> out.all(((Map<?, ?>) map).entrySet(), entry -> {
@@ -156,6 +194,8 @@ final class RecordCodec<T> {
         shape.append(';');
         Constructor<?> constructor = reflect(() -> type.getConstructor(
                 Stream.of(declared).map(RecordComponent::getType).toArray(Class<?>[]::new)));
+        // This spares each call the check of access.
+        constructor.setAccessible(true);
         return new Part((out, value) -> components.forEach(component -> component.writer.accept(out, value)), in -> {
             Object[] arguments = new Object[components.size()];
             Arrays.setAll(arguments, i -> components.get(i).reader.apply(in));
@@ -168,6 +208,7 @@ final class RecordCodec<T> {
         shape.append(component.getName()).append(':');
         Part part = part(component.getGenericType());
         Method accessor = component.getAccessor();
+        accessor.setAccessible(true);
         boolean isOptional = takesNulls && !component.getType().isPrimitive();
         return new Part(
                 (out, owner) -> {

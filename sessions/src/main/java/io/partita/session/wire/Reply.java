@@ -10,7 +10,12 @@ import java.util.List;
  * @param definition the mark of the definition that the request has executed, or 0
  */
 public record Reply(
-        Payload payload, Execution.Tally tally, List<Execution.Warning> warnings, Held held, long definition) {
+        Payload payload,
+        Execution.Tally tally,
+        List<Execution.Warning> warnings,
+        Held held,
+        int openResults,
+        long definition) {
     /** The payload, unless it is a failure, which is thrown. */
     public Payload orThrow() {
         if (payload instanceof Payload.Failed failed) {
@@ -23,7 +28,7 @@ public record Reply(
     public enum Held {
         /** Nothing, so it can go on at another node. */
         NOTHING,
-        /** Only savepoints, a snapshot, or a commit that is not sent yet. */
+        /** Only savepoints or a snapshot. */
         STATE,
         /** Writes, locks, or reads that its commit checks. */
         WORK

@@ -42,10 +42,8 @@ public sealed interface SessionRequest {
 
     record Restore(int position) implements SessionRequest {}
 
-    /** Ends the transaction, and asks for its commit. Nothing is written before {@link Send}. */
-    record End(String token) implements SessionRequest {}
-
-    record Send(SessionOptions options) implements SessionRequest {}
+    /** Commits the transaction. If the reply is lost, the client settles the token at any node. */
+    record Commit(String token, SessionOptions options) implements SessionRequest {}
 
     record Discard() implements SessionRequest {}
 

@@ -40,13 +40,14 @@ class MessagesTest {
             AttributeValue.of(Map.of("list", new AttributeValue.ListValue(List.of(AttributeValue.of(1))))));
     private static final Reply REPLY = new Reply(
             new Payload.Rows(
-                    List.of(new ColumnDescription("a", SqlType.ANY, "t", null)),
+                    new Payload.Columns(List.of(new ColumnDescription("a", SqlType.ANY, "t", null))),
                     List.of(VALUES),
                     7,
                     Failure.of(QueryException.of(StoreException.conflict()))),
             Execution.Tally.NOTHING,
             List.of(new Execution.Warning("01P01", "a scan")),
             Reply.Held.WORK,
+            1,
             5);
 
     private static SessionRequest execute(List<@Nullable AttributeValue> values) {
@@ -60,21 +61,57 @@ class MessagesTest {
     }
 
     private static SessionRequest read(SessionFrame frame) {
-        return Messages.request(frame, count -> {});
+        return new Messages().request(frame, count -> {});
     }
 
     @Test
     void messagesKeepEveryKindOfValue() {
-        assertThat(read(Messages.of(execute(VALUES)))).isEqualTo(execute(VALUES));
-        assertThat(Messages.reply(Messages.of(REPLY))).isEqualTo(REPLY);
+        assertThat(read(new Messages().of(execute(VALUES)))).isEqualTo(execute(VALUES));
+        assertThat(new Messages().reply(new Messages().of(REPLY))).isEqualTo(REPLY);
+    }
+
+    @Test
+    void textOptionsAndColumnsAreSentOnce() {
+        Messages client = new Messages();
+        Messages server = new Messages();
+        SessionRequest request = execute(List.of(AttributeValue.of(7)));
+        for (int i = 0; i < 3; i++) {
+            SessionFrame asked = client.of(request);
+            assertThat(server.request(asked, count -> {})).isEqualTo(request);
+            assertThat(asked.body().length < 30).isEqualTo(i > 0);
+            assertThat(client.reply(server.of(REPLY))).isEqualTo(REPLY);
+        }
+        assertThat(server.of(REPLY).body())
+                .hasSizeLessThan(new Messages().of(REPLY).body().length);
+        assertThatThrownBy(() -> read(client.of(request))).hasMessageContaining("never sent");
+    }
+
+    @Test
+    void bothEndsAgreeWhicheverPartsTheyKeep() {
+        Random random = new Random(Seeds.orElse(1));
+        Messages client = new Messages();
+        Messages server = new Messages();
+        for (int i = 0; i < 5_000; i++) {
+            SessionRequest request = new SessionRequest.Explain(
+                    new PreparedQuery.Source(
+                            "t" + random.nextInt(80),
+                            SessionOptions.DEFAULT.withScanSegments(random.nextInt(80)),
+                            List.of("t" + random.nextInt(80)),
+                            Map.of()),
+                    List.of(
+                            AttributeValue.of(new byte[random.nextInt(3_000)]),
+                            AttributeValue.of(BigDecimal.valueOf(
+                                    random.nextLong() >> random.nextInt(64), random.nextInt(-30, 30)))));
+            assertThat(server.request(client.of(request), count -> {})).isEqualTo(request);
+        }
     }
 
     @Test
     void damagedMessagesAreReadOrRefusedAsDamaged() {
         Random random = new Random(Seeds.orElse(1));
-        fuzz(random, Messages.of(execute(VALUES)), MessagesTest::read);
-        fuzz(random, Messages.of(new SessionRequest.Send(SessionOptions.DEFAULT)), MessagesTest::read);
-        fuzz(random, Messages.of(REPLY), Messages::reply);
+        fuzz(random, new Messages().of(execute(VALUES)), MessagesTest::read);
+        fuzz(random, new Messages().of(new SessionRequest.Commit("token", SessionOptions.DEFAULT)), MessagesTest::read);
+        fuzz(random, new Messages().of(REPLY), frame -> new Messages().reply(frame));
     }
 
     private static void fuzz(Random random, SessionFrame valid, Consumer<SessionFrame> reader) {
@@ -100,9 +137,10 @@ class MessagesTest {
         for (int i = 0; i < lists.length; i++) {
             lists[i] = (byte) (i % 2 == 0 ? MessageWriter.TYPES.indexOf(AttributeType.L) : 1);
         }
-        assertThatThrownBy(() -> new MessageReader(lists, count -> {}).value()).hasMessageContaining("too deeply");
-        assertThatThrownBy(() ->
-                        Messages.of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
+        assertThatThrownBy(() -> new MessageReader(lists, new RecentParts(0, 0), count -> {}).value())
+                .hasMessageContaining("too deeply");
+        assertThatThrownBy(() -> new Messages()
+                        .of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
                 .hasMessageContaining("send less");
     }
 }

@@ -13,6 +13,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
@@ -115,6 +116,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return delegate.transactWrite(request);
+    }
+
+    @Override
+    public boolean settle(RequestToken token) {
+        return delegate.settle(token);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
@@ -154,6 +155,16 @@ public interface ItemStore extends AutoCloseable {
      */
     default Consumed commit(TransactWriteRequest request) {
         return transactWrite(request).consumed();
+    }
+
+    /**
+     * Returns whether the commit with a {@linkplain RequestToken#unique unique} token has happened. If not, the store refuses it from now on.
+     * Both hold for as long as the store knows tokens.
+     *
+     * @throws StoreException TRANSACTION_IN_PROGRESS while it is undecided; NOT_SUPPORTED except on Partita's engine
+     */
+    default boolean settle(RequestToken token) {
+        throw noTransactions();
     }
 
     /**

@@ -6,6 +6,7 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.endpoint.Transport;
 import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.remote.client.NodeClients;
+import io.partita.engine.remote.client.WritePrecondition;
 import io.partita.engine.remote.table.Backoff;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -38,6 +39,11 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider, InProce
                 new ParkedBackoff(),
                 System::nanoTime,
                 tablePrefix);
+    }
+
+    @Override
+    public boolean isFenced() {
+        return WritePrecondition.current().header() != null;
     }
 
     /** Opens a store that waits otherwise for its tables than by default. */

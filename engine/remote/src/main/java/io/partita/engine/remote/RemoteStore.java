@@ -14,6 +14,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
@@ -173,6 +174,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactions.write(request);
+    }
+
+    @Override
+    public boolean settle(RequestToken token) {
+        return transactions.settle(token);
     }
 
     @Override

@@ -77,7 +77,7 @@ public final class PartitaServer implements AutoCloseable {
         Function<Authentication, HttpService> endpoints = callers -> new Endpoint(
                 operations, callers, new FenceCheck(store), options.observer(), resources, options.routers());
         SessionEntrance sessions = SessionEntrance.start(
-                new SessionEntrance.Endpoints(authentication, endpoints),
+                new SessionEntrance.Endpoints(authentication, endpoints, options.observer()),
                 new SessionEntrance.Tables(store, states, resources),
                 options.maxSessions());
         try {

@@ -86,6 +86,8 @@ class GuardedOperationsTest {
         assertThat(operations.remove("Partita_20261101.DescribeExtensions")).isTrue();
         // Only the client that has opened a snapshot knows its id.
         assertThat(operations.remove("Partita_20261101.KeepSnapshots")).isTrue();
+        // Only the client of a session knows the token of its commit.
+        assertThat(operations.remove("Partita_20261101.SettleCommit")).isTrue();
         // These find only the targets of the tables that the caller may describe.
         assertThat(operations.removeIf(name -> name.matches("AnyScaleFrontendService\\.(Describe.*|.*Resource)")))
                 .isTrue();

@@ -165,11 +165,9 @@ public final class Commit {
      * A copy that is still on its way in the network may be done after the answer NOT_COMMITTED.
      */
     public Resolution resolve(ItemStore store) {
-        return isRepeatable ? resolve(request, store) : Resolution.UNKNOWN;
-    }
-
-    /** The same for the request of a commit, at a store that has transactions. */
-    public static Resolution resolve(TransactWriteRequest request, ItemStore store) {
+        if (!isRepeatable) {
+            return Resolution.UNKNOWN;
+        }
         try {
             store.commit(request);
             return Resolution.COMMITTED;

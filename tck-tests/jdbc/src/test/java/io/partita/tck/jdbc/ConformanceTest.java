@@ -79,7 +79,7 @@ class ConformanceTest {
 
     @TestFactory
     Stream<DynamicTest> inASession() throws Exception {
-        return all(serve() + "?execution=server");
+        return all(serve() + "?execution=server&silenceTimeout=60");
     }
 
     private String serve() throws IOException {

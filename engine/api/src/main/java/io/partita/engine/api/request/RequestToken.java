@@ -1,5 +1,7 @@
 package io.partita.engine.api.request;
 
+import java.util.UUID;
+
 /**
  * Names a request, so that the store knows it again for 10 minutes after it was done.
  *
@@ -9,8 +11,22 @@ package io.partita.engine.api.request;
 public record RequestToken(String text, String variant) {
     public static final int MAX_LENGTH = 36;
 
+    private static final String UNIQUE_PREFIX = "sql:";
+
     /** Of a request that asks for nothing but the writes. */
     public RequestToken(String text) {
         this(text, "");
+    }
+
+    /**
+     * A token that its maker gives to one request only. Partita's engine knows the request by this text alone, so a client that has never
+     * seen the writes can {@linkplain io.partita.engine.api.ItemStore#settle settle} it.
+     */
+    public static RequestToken unique(UUID random) {
+        return new RequestToken(UNIQUE_PREFIX + random.toString().replace("-", ""));
+    }
+
+    public boolean isUnique() {
+        return text.length() == MAX_LENGTH && text.startsWith(UNIQUE_PREFIX);
     }
 }

@@ -20,6 +20,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
@@ -132,6 +133,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return store.transactWrite(prefix.stored(request));
+    }
+
+    @Override
+    public boolean settle(RequestToken token) {
+        return store.settle(token);
     }
 
     @Override

@@ -10,6 +10,9 @@ public interface InProcessEndpoint {
     /** Makes a store of such an endpoint; found with {@link java.util.ServiceLoader}. */
     interface StoreProvider {
         ItemStore open(InProcessEndpoint endpoint, String tablePrefix);
+
+        /** Whether the calling thread is behind a fence of such a store, which only requests carry. */
+        boolean isFenced();
     }
 
     /** The array is not copied. */

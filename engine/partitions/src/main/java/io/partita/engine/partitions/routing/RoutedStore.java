@@ -13,6 +13,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
@@ -186,6 +187,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactWrite(request, request.limit());
+    }
+
+    @Override
+    public boolean settle(RequestToken token) {
+        return transactionWrites.settle(token);
     }
 
     @Override

@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /** Writes of several items that happen together or not at all. */
 final class TransactionWrites {
 
+    /** The digest of every request with a unique token. */
+    private static final byte[] ANY_WRITES = {};
+
     private final Tables tables;
     private final ReplicaSets sets;
     private final Coordinator coordinator;
@@ -83,6 +86,13 @@ final class TransactionWrites {
     private List<Part> askedParts(TransactWriteRequest request, TransactionLimit limit) {
         return parts(prepare(
                 request.source() == null ? request.writes() : request.source().asked(), limit));
+    }
+
+    boolean settle(RequestToken token) {
+        if (!token.isUnique()) {
+            throw StoreException.validation("Only the token of a commit in a session can be settled");
+        }
+        return tables.following(() -> coordinator.settle(coordinator.repeatable(token.text(), ANY_WRITES)));
     }
 
     private static List<Part> parts(List<PreparedWrite> writes) {
@@ -231,6 +241,8 @@ final class TransactionWrites {
     private @Nullable RepeatableRequest repeatable(@Nullable RequestToken token, List<Part> parts) {
         if (token == null) {
             return null;
+        } else if (token.isUnique()) {
+            return coordinator.repeatable(token.text(), ANY_WRITES);
         }
         MessageDigest digest = Digests.sha256();
         digest.update(token.variant().getBytes(StandardCharsets.UTF_8));

@@ -17,6 +17,9 @@ import java.util.List;
  * home of the token notes only which set knows the outcome. Safe for any number of threads.
  */
 final class ClaimedWrites {
+    /** The digest of no request. */
+    private static final byte[] NO_REQUEST = {0};
+
     private final LedgerClient ledger;
 
     ClaimedWrites(LedgerClient ledger) {
@@ -50,6 +53,21 @@ final class ClaimedWrites {
             ledger.send(home.replicaSetId(), new CloseClaim(request, claim.number(), sizes));
         }
         return result;
+    }
+
+    /**
+     * Gives a free token to a request that does nothing, unless its own request ends the claim first.
+     *
+     * @return the outcome or the claim of an earlier request, if the token was not free
+     */
+    Result take(TokenHome home) {
+        RepeatableRequest request = home.request();
+        Result answer = ledger.open(home.replicaSetId(), home.step(new ClaimToken(request, home.replicaSetId())));
+        if (!(answer instanceof Result.Claimed claim) || !claim.granted()) {
+            return answer;
+        }
+        RepeatableRequest nothing = new RepeatableRequest(request.token(), NO_REQUEST, request.millis());
+        return ledger.apply(home.replicaSetId(), new CloseClaim(nothing, claim.number(), List.of(0)));
     }
 
     /**

@@ -126,10 +126,33 @@ public final class Coordinator {
         Function<@Nullable TokenHome, Result> attempt = home -> state.featureLevel() < FeatureLevel.COMMIT_TIMES
                 ? attemptWithLedger(parts, home)
                 : attempt(parts, home, guards);
-        if (request == null) {
-            return attempt.apply(null);
+        return request == null ? attempt.apply(null) : once(request, state.tokenHomes(), attempt);
+    }
+
+    /**
+     * Returns whether a request was committed, and otherwise takes its token, so that it never will be.
+     *
+     * @throws StoreException TRANSACTION_IN_PROGRESS while it is undecided
+     */
+    public boolean settle(RepeatableRequest request) {
+        try {
+            // The first round may take the token, and the second then finds it taken.
+            for (int round = 0; round < 2; round++) {
+                if (once(request, cluster.get().tokenHomes(), claims::take) instanceof Result.Repeated) {
+                    return true;
+                }
+            }
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.TOKEN_MISMATCH) {
+                return false;
+            }
+            throw failure;
         }
-        TokenHomes homes = state.tokenHomes();
+        throw RepeatableRequest.inProgress(null);
+    }
+
+    /** Makes an attempt at the home of a token, unless an earlier home knows the request. */
+    private Result once(RepeatableRequest request, TokenHomes homes, Function<TokenHome, Result> attempt) {
         Integer earlier = homes.earlierOf(request.token());
         Result known = earlier == null
                 ? Result.Done.DONE

@@ -15,6 +15,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
+import io.partita.engine.remote.client.OtherTarget;
 import io.partita.engine.remote.probe.EndpointProbe;
 import io.partita.engine.remote.table.KnownKeys;
 import io.partita.engine.remote.table.KnownKeys.Shape;
@@ -80,6 +81,22 @@ public final class RemoteTransactions {
         }
         probe.get().transactionLimit().check(request.writes().size(), 0);
         return write(request, tables -> new CommitParts(nodes, knownKeys, pages, request, tables)::send);
+    }
+
+    /** Settles a commit at a Partita server. To ask again does no harm, so the request moves on to other nodes as a read does. */
+    public boolean settle(RequestToken token) {
+        try {
+            nodes.call(
+                    CallEffect.READ,
+                    client -> client.transactWriteItems(request -> request.clientRequestToken(token.text())
+                            .overrideConfiguration(OtherTarget.own("SettleCommit"))));
+            return true;
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     /** @param sender prepares the request for the tables that it names, and returns what sends it once */

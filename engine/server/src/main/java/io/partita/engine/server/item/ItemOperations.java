@@ -39,6 +39,7 @@ public final class ItemOperations {
                 new KeepSnapshots(store),
                 new WriteItems(store, tables),
                 new CountItems(store, tables),
+                new SettleCommit(store),
                 new CommitItems(store, tables, uploads),
                 new QueryOperation(store, tables, true),
                 new ScanOperation(store, tables, ScanOperation.Form.OWN),

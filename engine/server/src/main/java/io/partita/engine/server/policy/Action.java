@@ -234,6 +234,11 @@ public enum Action {
         return text.toLowerCase(Locale.ROOT);
     }
 
+    /** The name of the operation, without that of the service. */
+    public String operation() {
+        return operation;
+    }
+
     @Override
     public String toString() {
         return text;

@@ -3,13 +3,13 @@ package io.partita.engine.server.protocol;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** The name of a request, by which its answer and its line in the log are found: 52 digits and letters. */
-final class RequestId {
+public final class RequestId {
     private static final int LENGTH = 52;
     private static final char[] DIGITS = "0123456789ABCDEFGHIJKLMNOPQRSTUV".toCharArray();
 
     private RequestId() {}
 
-    static String next() {
+    public static String next() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         char[] text = new char[LENGTH];
         long bits = 0;

@@ -11,6 +11,7 @@ import io.partita.engine.server.http.HttpService;
 import io.partita.engine.server.http.InProcessCalls;
 import io.partita.engine.server.http.Upgrades;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.signature.AccessKey;
 import io.partita.engine.server.table.TableStates;
 import java.net.InetSocketAddress;
@@ -21,8 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's part of the {@link Handshake}. The store of a session sends the same requests to the same operations as a driver
- * does, but within this process. So sessions have no rules of access of their own.
+ * The server's part of the {@link Handshake}. The policies of the admitted user apply to each call of the {@link SessionStore}.
  */
 public final class SessionEntrance implements Upgrades, AutoCloseable {
     private static final int MAX_PREFIX_LENGTH = 255;
@@ -32,8 +32,9 @@ public final class SessionEntrance implements Upgrades, AutoCloseable {
     private final Endpoints endpoints;
     private final Tables tables;
 
-    /** How the server finds its callers, and its operations behind any other way to find them. */
-    public record Endpoints(Authentication authentication, Function<Authentication, HttpService> behind) {}
+    /** How the server finds its callers, its operations behind any other way to find them, and who is told of requests. */
+    public record Endpoints(
+            Authentication authentication, Function<Authentication, HttpService> behind, Observer observer) {}
 
     /** The tables of the server, before any policy. */
     public record Tables(ItemStore store, TableStates states, Resources resources) {}
@@ -128,10 +129,11 @@ public final class SessionEntrance implements Upgrades, AutoCloseable {
         public ItemStore openStore(String tablePrefix) {
             InProcessCalls calls = new InProcessCalls(
                     endpoints.behind().apply(call -> admission.caller().get()), peer);
-            return new DirectReads(
+            return new SessionStore(
                     stores.open(calls, tablePrefix),
                     tables,
-                    () -> admission.caller().get().permission());
+                    new SessionStore.Origin(admission, peer, endpoints.observer()),
+                    stores::isFenced);
         }
     }
 }

@@ -26,6 +26,7 @@ import io.partita.engine.server.identity.Identities;
 import io.partita.engine.server.identity.KeyMaker;
 import io.partita.engine.server.identity.KeyRecord;
 import io.partita.engine.server.identity.LiveIdentities;
+import io.partita.engine.server.protocol.Observer;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.wire.Messages;
@@ -43,8 +44,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +73,7 @@ class SessionPoliciesTest {
             "SELECT body FROM notes WHERE id = 'anna'",
             "UPDATE notes SET body = 'mine' WHERE id = 'anna'",
             "SELECT name FROM staff WHERE id = 'bob'",
+            "SELECT CURRENT_USER",
             "SELECT * FROM shared");
     private static final List<String> REFUSED = List.of(
             "SELECT * FROM notes WHERE id = 'bob'",
@@ -79,6 +83,10 @@ class SessionPoliciesTest {
             "INSERT INTO shared (id) SELECT body FROM notes WHERE id = 'bob'",
             "DELETE FROM notes WHERE id = 'bob' RETURNING *",
             "INSERT INTO notes VALUES ('cy', 'x'), ('dan', 'x')",
+            "UPSERT INTO notes VALUES ('bob', 'x')",
+            "UPSERT INTO notes VALUES ('anna', 'mine'), ('bob', 'x')",
+            "UPDATE notes SET body = 'x' WHERE id = 'bob'",
+            "UPDATE staff SET name = 'x' WHERE id = 'bob'",
             "SELECT pay FROM staff WHERE id = 'bob'",
             "SELECT MAX(pay) FROM staff",
             "SELECT name FROM staff WHERE pay > 'a'",
@@ -96,6 +104,7 @@ class SessionPoliciesTest {
     private final KeyRecord admin = new KeyMaker(random).permanent(Instant.now());
     private final KeyRecord anna = new KeyMaker(random).permanent(Instant.now());
     private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+    private final List<Observer.Exchange> exchanges = new CopyOnWriteArrayList<>();
     private CredentialsFile file;
     private LiveIdentities identities;
     private PartitaServer server;
@@ -114,9 +123,12 @@ class SessionPoliciesTest {
         identities = LiveIdentities.open(file, ServerOptions.ACCOUNT);
         server = PartitaServer.open(
                 store,
-                ServerOptions.of(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new SignedAuthentication(identities, InstantSource.system(), null)));
+                ServerOptions.builder(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                                new SignedAuthentication(identities, InstantSource.system(), null))
+                        .maxSessions(9)
+                        .observer(exchanges::add)
+                        .build());
         owner = connect(admin, "server");
         run(
                 owner,
@@ -174,26 +186,58 @@ class SessionPoliciesTest {
     }
 
     @Test
+    void aConditionOnKeysNeedsNoRequestAndHoldsForACommit() throws Exception {
+        try (Connection session = connect(anna, "server")) {
+            run(session, ALLOWED.get(0), ALLOWED.get(1));
+            assertThat(exchanges)
+                    .filteredOn(each -> each.caller().equals("anna") && each.requestBytes() == 0)
+                    .extracting(Observer.Exchange::operation)
+                    .contains("GetItem", "UpdateItem");
+            assertThat(stateOf(() ->
+                            run(session, "BEGIN", ALLOWED.get(1), "UPSERT INTO notes VALUES ('bob', 'x')", "COMMIT")))
+                    .isEqualTo("28000");
+            assertThat(run(owner, "SELECT body FROM notes WHERE id = 'bob'")).isEqualTo("secret");
+        }
+    }
+
+    @Test
+    void aUserLeavesSessionsToOthers() throws Exception {
+        List<Connection> open = new ArrayList<>();
+        try {
+            while (open.size() < 6) {
+                open.add(connect(anna, "server"));
+            }
+            assertThat(stateOf(() -> connect(anna, "server"))).isEqualTo("08001");
+            open.add(connect(admin, "server"));
+        } finally {
+            for (Connection each : open) {
+                each.close();
+            }
+        }
+    }
+
+    @Test
     void theServerRefusesWithoutTheHelpOfTheDriver() throws Exception {
         try (ItemStore remote = remote(anna.secret());
                 SessionLink link = ((SessionDialler) remote).dial(Messages.PROTOCOL, "")) {
+            Messages messages = new Messages();
             for (String text : REFUSED) {
-                link.send(Messages.of(new SessionRequest.Execute(
+                link.send(messages.of(new SessionRequest.Execute(
                         new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of()),
                         List.of(List.of()),
                         false,
                         new SessionRequest.Settings(0, 0, ZoneId.of("UTC")),
                         SessionRequest.Mode.AUTO_COMMIT,
                         0)));
-                assertThat(Messages.reply(link.receive(0)).toString())
+                assertThat(messages.reply(link.receive(0)).toString())
                         .as(text)
                         .contains("ACCESS_DENIED")
                         .doesNotContain("secret");
             }
             link.send(new SessionFrame(Messages.REQUEST, new byte[] {99}));
-            assertThat(Messages.reply(link.receive(0)).toString()).contains("is damaged");
-            link.send(Messages.of(new SessionRequest.Restore(3)));
-            assertThat(Messages.reply(link.receive(0)).toString()).contains("out of order");
+            assertThat(messages.reply(link.receive(0)).toString()).contains("is damaged");
+            link.send(messages.of(new SessionRequest.Restore(3)));
+            assertThat(messages.reply(link.receive(0)).toString()).contains("out of order");
             link.send(new SessionFrame(Messages.REQUEST, new byte[SessionFrame.MAX_REQUEST_BYTES + 1]));
             assertThat(Messages.reason(link.receive(0))).contains("has the length");
         }

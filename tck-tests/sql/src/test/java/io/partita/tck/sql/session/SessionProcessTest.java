@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +72,12 @@ class SessionProcessTest {
                 assertThat(stateOf(() -> hoard(greedy))).isIn("done", "54P03");
             }
 
+            // Two sessions send new statements without a pause, until all others have their answers.
             ExecutorService threads = Executors.newFixedThreadPool(100);
+            AtomicBoolean isOver = new AtomicBoolean();
+            List<Future<Integer>> floods = sessions.subList(2, 4).stream()
+                    .map(session -> threads.submit(() -> flood(session, isOver)))
+                    .toList();
             List<Future<String>> answers = sessions.stream()
                     .skip(1)
                     .map(session -> threads.submit(() -> run(session, LOOKUP)))
@@ -80,13 +86,16 @@ class SessionProcessTest {
             for (Future<String> answer : answers) {
                 assertThat(answer.get()).isEqualTo("7");
             }
+            isOver.set(true);
+            for (Future<Integer> flood : floods) {
+                assertThat(flood.get()).isPositive();
+            }
             assertThat(stateOf(() -> count(first))).isEqualTo("08006");
             assertThat(count(stalled)).isEqualTo(9_999);
             assertThat(Files.readString(log)).doesNotContain("Exception");
         }
     }
 
-    /** The order of maps and sets differs between processes, and the store must still know the request. */
     @Test
     void theDriverResolvesTheCommitOfAnotherProcess(@TempDir Path directory) throws Exception {
         int port = FreePorts.one();
@@ -105,7 +114,7 @@ class SessionProcessTest {
                     "BEGIN",
                     "UPDATE docs SET n = n + 1 WHERE id = 1",
                     "INSERT INTO docs VALUE {'id': 2, 'z': {'q': 1, 'b': 2, 'x': 3, 'e': 4}, 's': <<'q', 'b', 'x', 'e'>>, 'a': 1, 'm': 2}");
-            relay.cutAfter.set(SessionRequest.Send.class);
+            relay.losesReply.set(SessionRequest.Commit.class);
             UnknownOutcomeException unknown = catchThrowableOfType(UnknownOutcomeException.class, session::commit);
             if (unknown != null) {
                 Eventually.holds(
@@ -113,6 +122,15 @@ class SessionProcessTest {
             }
             assertThat(run(session, "SELECT COUNT(*), SUM(n) FROM docs")).isEqualTo("2 2");
         }
+    }
+
+    private static int flood(Connection session, AtomicBoolean isOver) throws SQLException {
+        int sent = 0;
+        while (sent < 500 || !isOver.get()) {
+            assertThat(run(session, "SELECT id AS c" + sent++ + " FROM wide WHERE id = 7"))
+                    .isEqualTo("7");
+        }
+        return sent;
     }
 
     private static ResultSet hoard(Connection session) throws SQLException {

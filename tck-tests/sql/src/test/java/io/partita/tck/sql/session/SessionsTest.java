@@ -26,11 +26,15 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -54,6 +58,7 @@ class SessionsTest {
     private final ItemStore store = closing(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory()));
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger itemRequests = new AtomicInteger();
+    private final Set<String> operations = ConcurrentHashMap.newKeySet();
     private Relay relay;
     private Connection session;
     private Connection other;
@@ -68,8 +73,12 @@ class SessionsTest {
                 store,
                 ServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE)
                         .maxSessions(maxSessions)
-                        .observer(exchange ->
-                                itemRequests.addAndGet(exchange.operation().endsWith("GetItem") ? 1 : 0))
+                        .observer(exchange -> {
+                            operations.add(exchange.operation());
+                            // A call that goes straight to the store has no body.
+                            itemRequests.addAndGet(
+                                    exchange.operation().contains("Item") && exchange.requestBytes() > 0 ? 1 : 0);
+                        })
                         .build()));
     }
 
@@ -117,14 +126,121 @@ class SessionsTest {
     }
 
     @Test
-    void resultsStreamSideBySideUpToTheirBound() throws Exception {
+    void byDefaultWritesAndACommitAreOneRoundTripEachAndAreObserved() throws Exception {
+        Connection plain =
+                closing(DriverManager.getConnection("jdbc:partita://127.0.0.1:" + relay.port() + "?silenceTimeout=60"));
+        run(plain, BALANCES);
+        relay.requests.set(0);
+        itemRequests.set(0);
+        operations.clear();
+        run(plain, "SELECT n FROM accounts WHERE id = 1");
+        assertThat(operations).contains("GetItem");
+        run(plain, "INSERT INTO accounts VALUES (3, 30)", "BEGIN", "DELETE FROM accounts WHERE id = 1", "COMMIT");
+        assertThat(relay.requests).hasValue(4);
+        assertThat(itemRequests).hasValue(0);
+        assertThat(operations).contains("PutItem", "TransactWriteItems");
+    }
+
+    @Test
+    void aBatchMayBeLargerThanARequest() throws Exception {
+        PreparedStatement update = other.prepareStatement("UPDATE accounts SET n = n + LENGTH(?) WHERE id = 1");
+        update.setString(1, "x".repeat(300_000));
+        for (int i = 0; i < 80; i++) {
+            update.addBatch();
+        }
+        other.setAutoCommit(false);
+        run(other, "DELETE FROM accounts WHERE id = 2");
+        assertThat(update.executeBatch()).hasSize(80).containsOnly(1);
+        assertThat(run(other, BALANCES)).isEqualTo("24000010");
+    }
+
+    @Test
+    void aRollbackEndsTheWaitOfAnotherThread() throws Exception {
+        String lock = "SELECT n FROM accounts WHERE id = 1 FOR UPDATE";
+        run(other, "BEGIN", lock);
+        Connection shared = connect("server&lockTimeout=300", relay.port());
+        shared.setAutoCommit(false);
+        relay.requests.set(0);
+        Future<String> state = threads.submit(() -> stateOf(() -> run(shared, lock)));
+        Eventually.holds(() -> assertThat(relay.requests).hasValue(1));
+        shared.rollback();
+        assertThat(state.get()).isEqualTo("57014");
+        assertThat(run(shared, BALANCES)).isEqualTo("10 20");
+    }
+
+    @Test
+    void aListenerAndOtherThreadsUseABusyConnection() throws Exception {
+        run(session, "CREATE TABLE steps (id INT PRIMARY KEY)");
+        Sql.Attempt note = () -> run(session, "UPSERT INTO steps VALUES (1)");
+        PartitaStatement statement = session.createStatement().unwrap(PartitaStatement.class);
+        statement.setProgressListener((task, rows, total) -> {
+            assertThat(stateOf(note)).isEqualTo("done");
+            assertThat(CompletableFuture.supplyAsync(() -> stateOf(note), threads)
+                            .join())
+                    .isEqualTo("done");
+        });
+        statement.execute("ALTER TABLE accounts ADD CHECK (n > 0)");
+        assertThat(run(session, "SELECT id FROM steps")).isEqualTo("1");
+    }
+
+    @Test
+    void aNewClientSeesTheTablesAsTheyAre() throws Exception {
+        run(session, "SELECT * FROM accounts");
+        run(connect("driver", serve(0).address().getPort()), "ALTER TABLE accounts ADD m INT DEFAULT 5");
+        Connection fresh = connect("server", closing(new Relay(relay.port())).port());
+        assertThat(run(fresh, "SELECT * FROM accounts WHERE id = 1")).isEqualTo("1 10 5");
+    }
+
+    @Test
+    void aFrozenSessionIsLeft() throws Exception {
+        Connection impatient = closing(DriverManager.getConnection(
+                "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&silenceTimeout=4"));
+        run(impatient, BALANCES);
+        relay.freezeSessions();
+        assertThat(run(impatient, BALANCES)).isEqualTo("10 20");
+        relay.freezeSessions();
+        Statement write = impatient.createStatement();
+        assertThat(stateOf(() -> write.execute("DELETE FROM accounts WHERE id = 1")))
+                .isEqualTo("08007");
+    }
+
+    @Test
+    void aCommitThatArrivesAfterItWasSettledIsRefused() throws Exception {
+        run(session, "BEGIN", "UPDATE accounts SET n = 0 WHERE id = 1");
+        relay.delays = true;
+        relay.cutBefore.set(SessionRequest.Commit.class);
+        assertThat(stateOf(session::commit)).isEqualTo("40001");
+        relay.deliverLate();
+        assertThat(run(other, BALANCES)).isEqualTo("10 20");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manyResultsStreamSideBySide(boolean inTransaction) throws Exception {
+        session.setAutoCommit(!inTransaction);
+        run(session, "INSERT INTO accounts VALUES (3, 30)");
+        for (ResultSet each : open(session, 150)) {
+            assertThat(each.next()).isTrue();
+            assertThat(each.getInt(1)).isEqualTo(20);
+        }
+    }
+
+    /** Opens results, and reads the first row of each. */
+    private static List<ResultSet> open(Connection connection, int count) throws SQLException {
         List<ResultSet> results = new ArrayList<>();
-        for (int i = 0; i <= 100; i++) {
-            Statement statement = session.createStatement();
+        for (int i = 0; i < count; i++) {
+            Statement statement = connection.createStatement();
             statement.setFetchSize(1);
             results.add(statement.executeQuery(BALANCES));
             assertThat(results.get(i).next()).isTrue();
         }
+        return results;
+    }
+
+    @Test
+    void resultsStreamSideBySideUpToTheirBound() throws Exception {
+        run(other, "BEGIN", "SAVEPOINT bound");
+        List<ResultSet> results = open(other, 1_001);
         assertThat(stateOf(results.get(0)::next)).isEqualTo("54000");
         assertThat(results.get(1).next()).isTrue();
         assertThat(results.get(1).getInt(1)).isEqualTo(20);
@@ -183,7 +299,7 @@ class SessionsTest {
                 BALANCES,
                 "UPDATE accounts SET n = n + 1 WHERE id = 1",
                 "INSERT INTO accounts VALUES (3, 30)");
-        (arrives ? relay.cutAfter : relay.cutBefore).set(SessionRequest.Send.class);
+        (arrives ? relay.cutAfter : relay.cutBefore).set(SessionRequest.Commit.class);
         boolean isCommitted = true;
         try {
             session.commit();
@@ -192,6 +308,8 @@ class SessionsTest {
             Eventually.holds(
                     () -> assertThat(asking.resolve(unknown.token())).isNotEqualTo(TransactionOutcome.UNKNOWN));
             isCommitted = asking.resolve(unknown.token()) == TransactionOutcome.COMMITTED;
+        } catch (SQLTransactionRollbackException settled) {
+            isCommitted = false;
         }
         assertThat(run(session, BALANCES)).isEqualTo(isCommitted ? "11 20 30" : "10 20");
     }

@@ -1,0 +1,131 @@
+package io.partita.engine.server.session;
+
+import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RangeReads;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.server.call.Permission;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.item.LeadingKey;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.ConditionKey;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Says which calls the policies of a user allow by their action, table and partition keys alone. It refuses nothing: where a policy
+ * asks for another fact, the operation of the protocol has to decide.
+ */
+record DirectAccess(SessionEntrance.Tables tables, Permission permission) {
+    static final String TRANSACTION = "TransactWriteItems";
+
+    boolean allows(GetRequest get) {
+        return allows(
+                Action.GET_ITEM, get.table(), null, () -> List.of(get.key().partition()), false);
+    }
+
+    boolean allows(BatchGetRequest batch) {
+        return allows(
+                Action.BATCH_GET_ITEM,
+                batch.table(),
+                null,
+                () -> batch.keys().stream().map(PrimaryKey::partition).toList(),
+                false);
+    }
+
+    boolean allows(QueryRequest query) {
+        return allows(
+                Action.QUERY,
+                query.table(),
+                query.index(),
+                () -> List.of(query.key().partition()),
+                false);
+    }
+
+    /** A range may count as a query. */
+    boolean allows(ScanRequest scan) {
+        return allows(Action.SCAN, scan.table(), scan.index(), List::of, false)
+                && (scan.range() == null || allows(Action.QUERY, scan.table(), scan.index(), List::of, false));
+    }
+
+    boolean allows(SnapshotRequest snapshot) {
+        return snapshot.indexes() != null
+                && snapshot.indexes().keySet().stream()
+                        .allMatch(table -> allows(Action.DESCRIBE_TABLE, table, null, List::of, false));
+    }
+
+    boolean allows(TransactWriteRequest commit) {
+        RangeReads reads = commit.reads();
+        return commit.writes().stream().allMatch(write -> allows(write, true))
+                && (reads == null
+                        || (reads.queries().stream().allMatch(this::allows)
+                                && reads.scans().stream().allMatch(this::allows)));
+    }
+
+    /** The right to write a guard by itself depends on its whole key. */
+    boolean allows(WriteRequest write, boolean inTransaction) {
+        return (inTransaction || !GuardOwners.isGuardTable(write.table()))
+                && allows(action(write), write.table(), null, () -> partition(write), inTransaction);
+    }
+
+    /** @param partitions the values of the partition key, or none if they are not known */
+    private boolean allows(
+            Action action,
+            String table,
+            @Nullable String index,
+            Supplier<List<AttributeValue>> partitions,
+            boolean inTransaction) {
+        AtomicBoolean lacksFact = new AtomicBoolean();
+        try {
+            permission.check(Access.of(action, tables.resources().of(table, index), key -> {
+                if (key == ConditionKey.ENCLOSING_OPERATION) {
+                    return inTransaction ? List.of(TRANSACTION) : null;
+                }
+                List<AttributeValue> known = key == ConditionKey.LEADING_KEYS ? partitions.get() : List.of();
+                if (known.isEmpty()) {
+                    lacksFact.set(true);
+                    return null;
+                }
+                return known.stream().map(LeadingKey::text).distinct().toList();
+            }));
+            tables.states().checkUsable(table);
+            return !lacksFact.get();
+        } catch (ServiceException refused) {
+            return false;
+        }
+    }
+
+    static Action action(WriteRequest write) {
+        if (write instanceof WriteRequest.Put) {
+            return Action.PUT_ITEM;
+        } else if (write instanceof WriteRequest.UpdateItem) {
+            return Action.UPDATE_ITEM;
+        }
+        return write instanceof WriteRequest.Delete ? Action.DELETE_ITEM : Action.CONDITION_CHECK_ITEM;
+    }
+
+    private List<AttributeValue> partition(WriteRequest write) {
+        if (write instanceof WriteRequest.Put put) {
+            TableDefinition table = tables.store().knownDefinition(put.table());
+            AttributeValue value = table == null
+                    ? null
+                    : put.item().get(table.key().partition().name());
+            return value == null ? List.of() : List.of(value);
+        } else if (write instanceof WriteRequest.UpdateItem update) {
+            return List.of(update.key().partition());
+        }
+        return List.of((write instanceof WriteRequest.Delete delete ? delete.key() : ((WriteRequest.Check) write).key())
+                .partition());
+    }
+}

@@ -1,0 +1,202 @@
+package io.partita.engine.server.session;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.protocol.Observer;
+import io.partita.engine.server.protocol.RequestId;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store of a user's sessions. Reads and writes that {@link DirectAccess} allows go straight to the server's store, and are logged and
+ * counted as their requests would be. Every other call takes the way of a request, whose operation decides and words the refusal.
+ */
+final class SessionStore extends ForwardingStore {
+    /** The failures that are ordinary answers to a write. */
+    private static final Set<ErrorCode> ANSWERS =
+            EnumSet.of(ErrorCode.CONDITIONAL_CHECK_FAILED, ErrorCode.DUPLICATE_ITEM, ErrorCode.TRANSACTION_CANCELED);
+
+    /** A store that refuses later than this has made attempts of its own. */
+    private static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ItemStore store;
+    private final SessionEntrance.Tables tables;
+    private final Origin origin;
+    private final BooleanSupplier isFenced;
+    private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
+
+    /** Who makes the calls, and who is told of them. */
+    record Origin(Authentication.Admission admission, InetSocketAddress peer, Observer observer) {}
+
+    SessionStore(ItemStore requests, SessionEntrance.Tables tables, Origin origin, BooleanSupplier isFenced) {
+        super(requests);
+        this.store = tables.store();
+        this.tables = tables;
+        this.origin = origin;
+        this.isFenced = isFenced;
+    }
+
+    @Override
+    public GetResponse get(GetRequest request) {
+        return call("GetItem", access -> access.allows(request), () -> store.get(request), () -> super.get(request));
+    }
+
+    @Override
+    public BatchGetResponse batchGet(BatchGetRequest request) {
+        return call(
+                "BatchGetItem",
+                access -> access.allows(request),
+                () -> store.batchGet(request),
+                () -> super.batchGet(request));
+    }
+
+    @Override
+    public Page query(QueryRequest request) {
+        return call("Query", access -> access.allows(request), () -> store.query(request), () -> super.query(request));
+    }
+
+    @Override
+    public Page scan(ScanRequest request) {
+        return call("Scan", access -> access.allows(request), () -> store.scan(request), () -> super.scan(request));
+    }
+
+    @Override
+    public WriteResponse write(WriteRequest request) {
+        return change(
+                DirectAccess.action(request).operation(),
+                access -> access.allows(request, false),
+                () -> store.write(request),
+                () -> super.write(request));
+    }
+
+    @Override
+    public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        return change(
+                "WriteItems",
+                access -> writes.stream().allMatch(write -> access.allows(write, false)),
+                () -> store.writeEach(writes),
+                () -> super.writeEach(writes));
+    }
+
+    /** A request spells the same writes differently. With a unique token, the store knows a repeated commit whichever way it takes. */
+    @Override
+    public Consumed commit(TransactWriteRequest asked) {
+        RequestToken token = asked.token();
+        TransactWriteRequest request = token == null || token.isUnique()
+                ? asked
+                : new TransactWriteRequest(
+                        asked.writes(),
+                        RequestToken.unique(UUID.nameUUIDFromBytes(token.text().getBytes(StandardCharsets.UTF_8))),
+                        asked.reads());
+        return change(
+                DirectAccess.TRANSACTION,
+                access -> access.allows(request),
+                () -> store.commit(request),
+                () -> super.commit(request));
+    }
+
+    /** A snapshot of a cluster takes the way of a request, so that its lease ends it if this node dies. */
+    @Override
+    public Snapshot openSnapshot(SnapshotRequest request) {
+        return call(
+                "OpenSnapshot",
+                access -> capabilities().snapshots() == Snapshot.Support.LOCAL && access.allows(request),
+                () -> {
+                    Snapshot snapshot = store.openSnapshot(request);
+                    snapshots.add(snapshot);
+                    return snapshot;
+                },
+                () -> super.openSnapshot(request));
+    }
+
+    @Override
+    public void release(Snapshot snapshot) {
+        if (snapshots.remove(snapshot)) {
+            store.release(snapshot);
+        } else {
+            super.release(snapshot);
+        }
+    }
+
+    private <T> T change(
+            String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
+        CallLimit.current().check();
+        // As over a network, a write that has begun is finished even if its statement is cancelled.
+        return isFenced.getAsBoolean()
+                ? asRequest.get()
+                : call(operation, isAllowed, () -> CallLimit.none().apply(direct::get), asRequest);
+    }
+
+    private <T> T call(String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
+        Authentication.Caller caller;
+        try {
+            caller = origin.admission().caller().get();
+        } catch (ServiceException revoked) {
+            return asRequest.get();
+        }
+        if (isAllowed.test(new DirectAccess(tables, caller.permission()))) {
+            long began = System.nanoTime();
+            try {
+                T answer = direct.get();
+                observe(operation, caller, began, null);
+                return answer;
+            } catch (StoreException failure) {
+                if (isFinal(failure.code(), System.nanoTime() - began)) {
+                    observe(operation, caller, began, ServiceException.of(failure));
+                    throw failure;
+                }
+            }
+        }
+        return asRequest.get();
+    }
+
+    /** After any other failure, the call gets the retries and the words of a request. */
+    private static boolean isFinal(ErrorCode code, long nanos) {
+        return ANSWERS.contains(code)
+                || code.outcome() == ErrorCode.Outcome.UNKNOWN
+                || (code == ErrorCode.UNAVAILABLE && nanos > PROMPT_NANOS);
+    }
+
+    private void observe(
+            String operation, Authentication.Caller caller, long began, @Nullable ServiceException failure) {
+        origin.observer()
+                .answered(new Observer.Exchange(
+                        RequestId.next(),
+                        origin.peer(),
+                        operation,
+                        caller.name(),
+                        0,
+                        System.nanoTime() - began,
+                        failure));
+    }
+}

@@ -1,0 +1,53 @@
+package io.partita.session.client;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.SessionCommit;
+import io.partita.session.wire.Payload;
+import io.partita.session.wire.Reply;
+import io.partita.session.wire.SessionRequest;
+
+/** The commit of a transaction in a server. The client knows only its token, and so can settle it, but not send it again. */
+record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken unique) implements SessionCommit {
+    @Override
+    public String token() {
+        return unique.text();
+    }
+
+    @Override
+    public void send(SessionOptions options) {
+        Reply.Held held = channel.held();
+        try {
+            Payload.Committed committed = (Payload.Committed) exchange(options).orThrow();
+            committed.tables().forEach(table -> session.wrote(table, 1));
+        } catch (SessionLost lost) {
+            if (held != Reply.Held.NOTHING) {
+                switch (held == Reply.Held.WORK && lost.mayHaveRun()
+                        ? resolve(session.engine())
+                        : Resolution.NOT_COMMITTED) {
+                    case COMMITTED -> {}
+                    case NOT_COMMITTED -> throw lost.ofTransaction();
+                    case UNKNOWN -> throw lost.ofWrite();
+                }
+            }
+        }
+    }
+
+    private Reply exchange(SessionOptions options) throws SessionLost {
+        try {
+            return channel.exchange(new SessionRequest.Commit(token(), options), CallLimit.current());
+        } catch (QueryException unsent) {
+            channel.release(new SessionRequest.Discard());
+            throw unsent;
+        }
+    }
+
+    @Override
+    public Resolution resolve(QueryEngine asking) {
+        return asking.settle(unique);
+    }
+}

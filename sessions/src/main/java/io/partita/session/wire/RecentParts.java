@@ -1,0 +1,50 @@
+package io.partita.session.wire;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts that earlier messages in one direction have carried, so that a later one only names their slots. The writer chooses the
+ * slots, and the reader keeps a copy. Both keep only the parts of whole, small messages, which bounds their memory. For one thread at a time.
+ */
+final class RecentParts {
+    /** For each type. */
+    static final int SLOTS = 32;
+
+    private final int maxMessageBytes;
+    private final @Nullable Object[] parts;
+    private final Map<Integer, Object> pending = new HashMap<>();
+
+    RecentParts(int types, int maxMessageBytes) {
+        this.parts = new Object[types * SLOTS];
+        this.maxMessageBytes = maxMessageBytes;
+    }
+
+    @Nullable
+    Object get(int type, int slot) {
+        return parts[type * SLOTS + slot];
+    }
+
+    /** Takes effect at the end of the message. */
+    void put(int type, int slot, Object part) {
+        pending.put(type * SLOTS + slot, part);
+    }
+
+    /** Keeps the new parts of a message that was written or read to its end. */
+    void keep(int messageBytes) {
+        if (messageBytes <= maxMessageBytes) {
+            pending.forEach((position, part) -> parts[position] = part);
+        }
+    }
+
+    void endMessage() {
+        pending.clear();
+    }
+
+    /** A writer may do this at any time. */
+    void forget() {
+        Arrays.fill(parts, null);
+    }
+}

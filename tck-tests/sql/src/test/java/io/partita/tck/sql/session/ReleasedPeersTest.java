@@ -1,0 +1,73 @@
+package io.partita.tck.sql.session;
+
+import static io.partita.tck.sql.session.Sql.run;
+import static io.partita.tck.sql.session.Sql.stateOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ServingProcess;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Driver;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The drivers of this build and of the last release share the server of either. Needs {@code -Dreleased.jar=PATH}. */
+@EnabledIfSystemProperty(named = "released.jar", matches = ".+")
+@Timeout(600)
+class ReleasedPeersTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void bothDriversWorkWithTheirDefaults(boolean isServerReleased, @TempDir Path directory) throws Exception {
+        String jar = System.getProperty("released.jar");
+        // It stays open, because the threads of a driver outlive its connections.
+        ClassLoader release =
+                new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+        Driver released = release.loadClass("io.partita.jdbc.PartitaDriver")
+                .asSubclass(Driver.class)
+                .getConstructor()
+                .newInstance();
+        try (ServingProcess server = new ServingProcess(
+                FreePorts.one(), directory.resolve("log"), List.of("server", "--memory", "--no-auth"))) {
+            (isServerReleased ? server.of(jar) : server)
+                    .start("-XX:TieredStopAtLevel=1")
+                    .awaitReady();
+            String url = server.url() + "?silenceTimeout=60";
+            try (Connection former = released.connect(url, new Properties());
+                    Connection current = DriverManager.getConnection(url)) {
+                share("theirs", former, current);
+                share("ours", current, former);
+            }
+            assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
+                            .close()))
+                    .isEqualTo(isServerReleased ? "08001" : "done");
+        }
+    }
+
+    private static void share(String table, Connection owner, Connection guest) throws SQLException {
+        run(
+                owner,
+                "CREATE TABLE " + table + " (id INT PRIMARY KEY, mail VARCHAR(9) UNIQUE, n INT)",
+                "INSERT INTO " + table + " VALUES (1, 'a', 10)");
+        run(
+                guest,
+                "BEGIN",
+                "UPDATE " + table + " SET n = n - 1 WHERE id = 1",
+                "INSERT INTO " + table + " VALUES (2, 'b', 1)",
+                "COMMIT");
+        for (Connection each : List.of(owner, guest)) {
+            assertThat(stateOf(() -> run(each, "INSERT INTO " + table + " VALUES (3, 'b', 0)")))
+                    .isEqualTo("23505");
+            assertThat(run(each, "SELECT n FROM " + table + " ORDER BY id")).isEqualTo("9 1");
+        }
+    }
+}
