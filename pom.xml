@@ -114,6 +114,11 @@
     <spring-session.version>3.5.7</spring-session.version>
     <spring-security.version>6.5.11</spring-security.version>
     <quartz.version>2.5.2</quartz.version>
+    <flowable.version>7.1.0</flowable.version>
+    <camunda.version>7.22.0</camunda.version>
+    <jobrunr.version>7.5.1</jobrunr.version>
+    <shedlock.version>6.9.2</shedlock.version>
+    <db-scheduler.version>15.6.0</db-scheduler.version>
     <hibernate.version>6.6.53.Final</hibernate.version>
     <kinesis-adapter.version>2.0.1</kinesis-adapter.version>
     <flyway.version>11.7.2</flyway.version>
