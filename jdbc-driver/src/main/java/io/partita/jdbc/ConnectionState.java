@@ -5,8 +5,10 @@ import io.partita.jdbc.error.Printable;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ClientInfoName;
+import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.statement.ResultKind;
+import io.partita.planner.model.session.SessionOptions;
 import java.sql.CallableStatement;
 import java.sql.ClientInfoStatus;
 import java.sql.Connection;
@@ -41,6 +43,8 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     /** @throws SQLException 08003 */
     abstract void requireOpen() throws SQLException;
 
+    abstract SessionOptions.Dialect dialect();
+
     boolean refusesWrites() {
         return readOnly;
     }
@@ -60,7 +64,7 @@ abstract class ConnectionState implements Connection, SelfWrapper {
         return ResultSet.HOLD_CURSORS_OVER_COMMIT;
     }
 
-    /** Does nothing, as JDBC has it: there are no catalogs. */
+    /** Does nothing, as JDBC has it: a connection cannot change its catalog. */
     @Override
     public final void setCatalog(@Nullable String catalog) throws SQLException {
         requireOpen();
@@ -69,19 +73,25 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     @Override
     public final @Nullable String getCatalog() throws SQLException {
         requireOpen();
-        return null;
+        return ReportedProduct.of(dialect()).catalog();
     }
 
-    /** Does nothing, as JDBC has it: there are no schemas. */
+    /** Does nothing where there are no schemas, as JDBC has it. A dialect that reports one refuses any other. */
     @Override
     public final void setSchema(@Nullable String schema) throws SQLException {
-        requireOpen();
+        String only = getSchema();
+        if (only != null && schema != null && !schema.isEmpty() && !only.equalsIgnoreCase(schema)) {
+            throw SqlErrors.of(
+                    SqlState.INVALID_VALUE,
+                    "there is no schema " + schema + ", only " + only
+                            + "; the property tablePrefix keeps sets of tables apart");
+        }
     }
 
     @Override
     public final @Nullable String getSchema() throws SQLException {
         requireOpen();
-        return null;
+        return ReportedProduct.of(dialect()).schema();
     }
 
     @Override

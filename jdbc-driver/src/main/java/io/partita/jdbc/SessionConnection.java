@@ -96,6 +96,11 @@ final class SessionConnection extends TransactedConnection {
         return settings;
     }
 
+    @Override
+    SessionOptions.Dialect dialect() {
+        return settings.dialect();
+    }
+
     TypeMapping typeMapping() {
         return settings.typeMapping();
     }
@@ -171,9 +176,13 @@ final class SessionConnection extends TransactedConnection {
             throws SQLException {
         requireOpen();
         String text = Quoting.requireText(sql);
-        return remembered(within(
-                settings.number(ConnectionProperty.QUERY_TIMEOUT),
-                () -> new SessionPreparedStatement(this, text, kind, keys)));
+        try {
+            return remembered(within(
+                    settings.number(ConnectionProperty.QUERY_TIMEOUT),
+                    () -> new SessionPreparedStatement(this, text, kind, keys)));
+        } catch (SQLException failure) {
+            throw failed(failure);
+        }
     }
 
     @Override

@@ -121,7 +121,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         if (Thread.currentThread().isInterrupted()) {
             stop();
         }
-        return connection.afterFailure(failure);
+        return connection.afterFailure(closed ? failure : connection.failed(failure));
     }
 
     /** Executes a statement that must return rows. */
@@ -208,6 +208,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         connection.requireMayWrite(query);
         try {
             if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
+                connection.transactions().requireNoFailure();
                 connection.setTimeZone(setting.zone());
                 updateCount = 0;
                 return;
@@ -610,7 +611,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         try {
             counts.done(count(prepared(text, KeyColumns.NONE), NO_PARAMETERS, begun));
         } catch (SQLException failure) {
-            counts.failed(failure);
+            counts.failed(connection.failed(failure));
         }
     }
 

@@ -21,12 +21,14 @@ import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import java.sql.SQLException;
+import java.sql.Savepoint;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,13 @@ import org.jspecify.annotations.Nullable;
  * for what is being executed in it, so that nobody closes a connection in the middle of a commit.
  */
 final class SessionTransactions {
+    static final Warning NOT_COMMITTED = new Warning(
+            Warning.NOTHING_TO_END,
+            "an earlier error has aborted the transaction, so it was rolled back and nothing was committed");
+
+    /** The SQLSTATEs of a wrong use of JDBC, which PostgreSQL's server would never hear of, and of a second BEGIN. */
+    private static final Pattern HARMLESS = Pattern.compile("(07|24|HY)...|25001");
+
     private final SqlSession session;
     private final QueryEngine engine;
     private final StoreTarget target;
@@ -43,6 +52,12 @@ final class SessionTransactions {
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
+
+    /** The error after which the transaction takes nothing but a rollback, or null. */
+    private volatile @Nullable SQLException failedBy;
+
+    /** The last error of the statement COMMIT. It has ended its own transaction, and must not fail the next. */
+    private volatile @Nullable SQLException failedCommit;
 
     /** Those of the last statement, by which a commit waits for capacity. */
     private volatile SessionOptions options = SessionOptions.DEFAULT;
@@ -78,6 +93,9 @@ final class SessionTransactions {
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
             throws SQLException {
         options = execution.options();
+        if (failedBy != null && !endsFailure(query.lastPlan())) {
+            requireNoFailure();
+        }
         // A definition that no longer binds must fail before it commits the transaction.
         Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
@@ -95,11 +113,47 @@ final class SessionTransactions {
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution)
             throws SQLException {
         options = execution.options();
+        requireNoFailure();
         if (isDefinition(query.plan())) {
             commitBefore(execution);
             return session.executeEach(query, parameters, execution);
         }
         return runner().executeEach(query, parameters, execution);
+    }
+
+    /** Ends the work of the transaction in progress, if there is one, until it is rolled back. */
+    void fail(SQLException failure) {
+        SQLException ofCommit = failedCommit;
+        boolean isOfCommit = ofCommit != null && (ofCommit.equals(failure) || ofCommit.equals(failure.getCause()));
+        if (failedBy == null
+                && isInProgress()
+                && !isOfCommit
+                && !HARMLESS.matcher(String.valueOf(failure.getSQLState())).matches()) {
+            failedBy = failure;
+        }
+    }
+
+    boolean hasFailed() {
+        return failedBy != null;
+    }
+
+    void requireNoFailure() throws SQLException {
+        SQLException cause = failedBy;
+        if (cause != null) {
+            throw SqlErrors.of(
+                    SqlState.FAILED_TRANSACTION,
+                    "an earlier error (" + cause.getSQLState()
+                            + ") has aborted the transaction; roll it back, or roll back to a savepoint",
+                    cause);
+        }
+    }
+
+    private static boolean endsFailure(Plan plan) {
+        return plan instanceof Plan.Transacting control
+                && switch (control.step()) {
+                    case COMMIT, ROLLBACK, ROLLBACK_TO -> true;
+                    default -> false;
+                };
     }
 
     private static boolean isDefinition(Plan plan) {
@@ -151,7 +205,7 @@ final class SessionTransactions {
     }
 
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
-        rollback();
+        discard();
         SessionTransaction transaction = session.begin(level);
         Current begun = new Current(transaction, new SavepointStack(transaction), isExplicit, isReadOnly);
         current = begun;
@@ -178,17 +232,14 @@ final class SessionTransactions {
                                 "there is no transaction in progress, so the writes of earlier statements are already stored;"
                                         + " START TRANSACTION begins one"));
                     } else if (step.step() == Plan.TransactionStep.COMMIT) {
-                        commit();
+                        commitBy(execution);
                     } else {
                         rollback();
                     }
                 }
                 case NONE -> {}
                 case SAVEPOINT -> savepoints().set(step.savepoint());
-                case ROLLBACK_TO -> {
-                    SavepointStack savepoints = savepoints();
-                    savepoints.rollback(savepoints.named(Objects.requireNonNull(step.savepoint())));
-                }
+                case ROLLBACK_TO -> rollbackTo(savepoints().named(Objects.requireNonNull(step.savepoint())));
                 case RELEASE -> {
                     SavepointStack savepoints = savepoints();
                     savepoints.release(savepoints.named(Objects.requireNonNull(step.savepoint())));
@@ -196,6 +247,18 @@ final class SessionTransactions {
             }
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void commitBy(Execution execution) throws SQLException {
+        if (hasFailed()) {
+            execution.warn(NOT_COMMITTED);
+        }
+        try {
+            commit();
+        } catch (SQLException failure) {
+            failedCommit = failure;
+            throw failure;
         }
     }
 
@@ -222,6 +285,7 @@ final class SessionTransactions {
     }
 
     private void requireNothingInProgress(String what) throws SQLException {
+        requireNoFailure();
         Current known = current;
         if (known != null && !known.isEmpty()) {
             throw SqlErrors.of(
@@ -240,6 +304,8 @@ final class SessionTransactions {
                 throw SqlErrors.of(
                         SqlState.CONNECTION_CLOSED,
                         "the connection was closed before the commit; nothing was committed");
+            } else if (hasFailed()) {
+                rollback();
             }
             Current ending = current;
             current = null;
@@ -274,6 +340,17 @@ final class SessionTransactions {
 
     /** Forgets what was written. After a commit, whatever came of it, there is nothing to do. */
     void rollback() {
+        failedBy = null;
+        discard();
+    }
+
+    /** No savepoint can be set after an error, so the transaction can work again. */
+    void rollbackTo(Savepoint savepoint) throws SQLException {
+        savepoints().rollback(savepoint);
+        failedBy = null;
+    }
+
+    private void discard() {
         lock.lock();
         try {
             Current ending = current;

@@ -7,7 +7,7 @@ import io.partita.jdbc.metadata.FunctionListing;
 import io.partita.jdbc.metadata.Listing;
 import io.partita.jdbc.metadata.ListingColumns;
 import io.partita.jdbc.metadata.ProductVersion;
-import io.partita.jdbc.metadata.SearchPattern;
+import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.metadata.TableListings;
 import io.partita.jdbc.metadata.TypeListing;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -21,10 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What there is to say of the store that a connection has, and of the driver. */
 final class StoreMetaData extends EmptyListings {
-    static final String PRODUCT_NAME = "Partita";
 
     private static final String DRIVER_NAME = "Partita JDBC driver";
-    private static final ProductVersion VERSION = ProductVersion.ofThisBuild();
+    private static final ProductVersion VERSION = ReportedProduct.PARTITA.version();
 
     private final SessionConnection connection;
 
@@ -37,12 +36,12 @@ final class StoreMetaData extends EmptyListings {
         Listing of(TableListings tables);
     }
 
-    /** Lists what the store has, unless the caller asks for a catalog, or for a schema other than {@code public}. */
+    /** Lists what the store has, unless the caller asks for another catalog, or for a schema other than {@code public}. */
     private ResultSet list(
             @Nullable String catalog, @Nullable String schema, ListingColumns columns, TableListing listing)
             throws SQLException {
         connection.requireOpen();
-        if (!SearchPattern.matchesNothing(catalog) || !SearchPattern.matchesSchema(schema)) {
+        if (!product().isSelectedBy(catalog, schema)) {
             return resultSet(Listing.empty(columns));
         }
         try {
@@ -50,7 +49,7 @@ final class StoreMetaData extends EmptyListings {
                     connection.engine().catalog(),
                     connection.typeMapping(),
                     message -> connection.warn(Execution.Warning.HIDDEN_ATTRIBUTE, message));
-            return resultSet(connection.limited(() -> listing.of(tables)));
+            return resultSet(product().qualify(connection.limited(() -> listing.of(tables))));
         } catch (RuntimeException failure) {
             throw connection.afterFailure(SqlErrors.of(failure));
         }
@@ -75,6 +74,30 @@ final class StoreMetaData extends EmptyListings {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
+    }
+
+    @Override
+    protected ReportedProduct product() {
+        return ReportedProduct.of(connection.dialect());
+    }
+
+    @Override
+    public ResultSet getCatalogs() throws SQLException {
+        return list(null, null, ListingColumns.CATALOGS, tables -> product().catalogs());
+    }
+
+    @Override
+    public ResultSet getSchemas() throws SQLException {
+        return getSchemas(null, null);
+    }
+
+    @Override
+    public ResultSet getSchemas(@Nullable String catalog, @Nullable String schemaPattern) throws SQLException {
+        return list(
+                catalog,
+                schemaPattern,
+                ListingColumns.SCHEMAS,
+                tables -> product().schemas());
     }
 
     @Override
@@ -140,7 +163,7 @@ final class StoreMetaData extends EmptyListings {
             @Nullable String foreignSchema,
             @Nullable String foreignTable)
             throws SQLException {
-        boolean isHere = SearchPattern.matchesNothing(parentCatalog) && SearchPattern.matchesSchema(parentSchema);
+        boolean isHere = product().isSelectedBy(parentCatalog, parentSchema);
         return list(
                 foreignCatalog,
                 foreignSchema,
@@ -223,7 +246,7 @@ final class StoreMetaData extends EmptyListings {
 
     @Override
     public String getURL() {
-        return connection.url().address();
+        return connection.url().addressIn(connection.dialect());
     }
 
     @Override
@@ -238,22 +261,22 @@ final class StoreMetaData extends EmptyListings {
 
     @Override
     public String getDatabaseProductName() {
-        return PRODUCT_NAME;
+        return product().name();
     }
 
     @Override
     public String getDatabaseProductVersion() {
-        return VERSION.text();
+        return product().version().text();
     }
 
     @Override
     public int getDatabaseMajorVersion() {
-        return VERSION.major();
+        return product().version().major();
     }
 
     @Override
     public int getDatabaseMinorVersion() {
-        return VERSION.minor();
+        return product().version().minor();
     }
 
     @Override

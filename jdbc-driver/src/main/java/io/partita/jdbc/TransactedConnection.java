@@ -3,6 +3,7 @@ package io.partita.jdbc;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.Meaning;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -22,6 +23,20 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
         return transactions;
     }
 
+    /** Lets the error of a statement abort its transaction, if the dialect has it so. */
+    final SQLException failed(SQLException failure) {
+        if (dialect().has(Meaning.FAILED_TRANSACTIONS)) {
+            transactions.fail(failure);
+        }
+        return failure;
+    }
+
+    private void warnIfFailed() {
+        if (transactions.hasFailed()) {
+            warn(SessionTransactions.NOT_COMMITTED.sqlState(), SessionTransactions.NOT_COMMITTED.message());
+        }
+    }
+
     @Override
     final boolean refusesWrites() {
         return super.refusesWrites() || transactions.isReadOnly();
@@ -30,6 +45,9 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
     @Override
     public final void setAutoCommit(boolean autoCommit) throws SQLException {
         requireOpen();
+        if (autoCommit != transactions.isAutoCommit()) {
+            warnIfFailed();
+        }
         limited(() -> {
             transactions.setAutoCommit(autoCommit);
             return null;
@@ -46,6 +64,7 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
     @Override
     public final void commit() throws SQLException {
         requireOpen();
+        warnIfFailed();
         limited(() -> {
             transactions.commit();
             return null;
@@ -65,24 +84,25 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
     @Override
     public final void rollback(@Nullable Savepoint savepoint) throws SQLException {
         requireOpen();
-        transactions.savepoints().rollback(required(savepoint));
+        transactions.rollbackTo(required(savepoint));
     }
 
     @Override
     public final Savepoint setSavepoint() throws SQLException {
-        requireOpen();
-        return transactions.savepoints().set(null);
+        return setSavepoint(null);
     }
 
     @Override
     public final Savepoint setSavepoint(@Nullable String name) throws SQLException {
         requireOpen();
+        transactions.requireNoFailure();
         return transactions.savepoints().set(name);
     }
 
     @Override
     public final void releaseSavepoint(@Nullable Savepoint savepoint) throws SQLException {
         requireOpen();
+        transactions.requireNoFailure();
         transactions.savepoints().release(required(savepoint));
     }
 

@@ -30,6 +30,8 @@ public enum SqlState {
     BAD_COPY_DATA("22P04"),
     NO_CURRENT_ROW("24000"),
     NO_TRANSACTION("25P01"),
+    /** A statement after an error in its transaction. */
+    FAILED_TRANSACTION("25P02"),
     /** What cannot be done before the transaction has ended. */
     TRANSACTION_IN_PROGRESS("25001"),
     NO_SAVEPOINT("3B001"),

@@ -96,14 +96,17 @@ public final class DescribedTypes {
     }
 
     JdbcType of(Column column, List<ColumnDefinition> declarations) {
-        JdbcType type = JdbcType.of(column.type(), mapping);
+
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
-                return type.declaredAs(
-                        DeclaredType.of(declared), declared.byDefault() instanceof ColumnDefault.Identity);
+                return JdbcType.of(
+                        column.type(),
+                        mapping,
+                        DeclaredType.of(declared),
+                        declared.byDefault() instanceof ColumnDefault.Identity);
             }
         }
-        return type;
+        return JdbcType.of(column.type(), mapping);
     }
 
     private static Stream<SqlTable> tables(Plan plan) {

@@ -17,7 +17,7 @@ final class DisplaySize {
         }
         return switch (type.name()) {
             case "TINYINT" -> "-128".length();
-            case "SMALLINT" -> "-32768".length();
+            case "SMALLINT", "int2" -> "-32768".length();
             default -> type.displaySize();
         };
     }

@@ -23,21 +23,6 @@ public abstract class EmptyListings extends FixedMetaData {
     }
 
     @Override
-    public final ResultSet getCatalogs() throws SQLException {
-        return empty(ListingColumns.CATALOGS);
-    }
-
-    @Override
-    public final ResultSet getSchemas() throws SQLException {
-        return empty(ListingColumns.SCHEMAS);
-    }
-
-    @Override
-    public final ResultSet getSchemas(@Nullable String catalog, @Nullable String schemaPattern) throws SQLException {
-        return empty(ListingColumns.SCHEMAS);
-    }
-
-    @Override
     public final ResultSet getProcedures(
             @Nullable String catalog, @Nullable String schemaPattern, @Nullable String namePattern)
             throws SQLException {

@@ -20,6 +20,9 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
     /** As long as the parser reads. */
     private static final int MAX_STATEMENT = 1 << 20;
 
+    /** The product that the dialect of the connection reports. */
+    protected abstract ReportedProduct product();
+
     @Override
     public final int getMaxBinaryLiteralLength() throws SQLException {
         return MAX_STATEMENT / 2;
@@ -129,7 +132,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
         return true;
     }
 
-    /** Unquoted names are kept as they are written and found without case if nothing matches exactly. */
+    /** Unquoted names are found without case if nothing matches exactly. */
     @Override
     public final boolean supportsMixedCaseIdentifiers() throws SQLException {
         return false;
@@ -137,7 +140,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean storesMixedCaseIdentifiers() throws SQLException {
-        return true;
+        return !product().foldsNames();
     }
 
     @Override
@@ -147,7 +150,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean storesLowerCaseIdentifiers() throws SQLException {
-        return false;
+        return product().foldsNames();
     }
 
     @Override
@@ -185,21 +188,19 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
         return "$";
     }
 
-    /** There are no catalogs. */
     @Override
     public final String getCatalogTerm() throws SQLException {
-        return "";
+        return product().catalog() == null ? "" : "database";
     }
 
     @Override
     public final String getCatalogSeparator() throws SQLException {
-        return "";
+        return product().catalog() == null ? "" : ".";
     }
 
-    /** There are no schemas: a name in two parts means an index of a table. */
     @Override
     public final String getSchemaTerm() throws SQLException {
-        return "";
+        return product().schema() == null ? "" : "schema";
     }
 
     /** There are no procedures. */
@@ -210,7 +211,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean isCatalogAtStart() throws SQLException {
-        return false;
+        return product().catalog() != null;
     }
 
     @Override
@@ -240,12 +241,12 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean supportsSchemasInDataManipulation() throws SQLException {
-        return false;
+        return product().schema() != null;
     }
 
     @Override
     public final boolean supportsSchemasInIndexDefinitions() throws SQLException {
-        return false;
+        return product().schema() != null;
     }
 
     @Override
@@ -260,7 +261,7 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
 
     @Override
     public final boolean supportsSchemasInTableDefinitions() throws SQLException {
-        return false;
+        return product().schema() != null;
     }
 
     @Override

@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** Rows that are known beforehand, as a cursor. For one thread. */
 public final class Listing implements RowCursor {
     private final ListingColumns columns;
+    private final List<@Nullable Object[]> all;
     private final Iterator<@Nullable Object[]> rows;
     private @Nullable Object[] row = {};
 
     private Listing(ListingColumns columns, List<@Nullable Object[]> rows) {
         this.columns = columns;
+        this.all = rows;
         this.rows = rows.iterator();
     }
 
@@ -29,6 +31,18 @@ public final class Listing implements RowCursor {
 
     public static Listing empty(ListingColumns columns) {
         return of(columns, List.of());
+    }
+
+    /** Puts a value into every row, in the columns whose labels end so. */
+    Listing with(String ending, @Nullable String value) {
+        for (int column = 0; column < columns().size(); column++) {
+            if (columns().get(column).label().endsWith(ending)) {
+                for (@Nullable Object[] each : all) {
+                    each[column] = value;
+                }
+            }
+        }
+        return this;
     }
 
     @Override

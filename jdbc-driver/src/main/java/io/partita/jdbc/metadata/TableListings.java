@@ -9,6 +9,8 @@ import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
@@ -20,14 +22,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables, views and columns of a store. There are no catalogs and no schemas: a name in two parts means an
- * index of a table, so that a schema would make tools write names that mean something else.
+ * Tables, views and columns of a store, without their catalog and schema, which {@link ReportedProduct} adds.
  */
 public final class TableListings {
 
@@ -37,6 +39,7 @@ public final class TableListings {
 
     private final SqlCatalog catalog;
     private final DescribedTypes columnTypes;
+    private final ReportedProduct product;
     private final Consumer<String> warnings;
 
     /**
@@ -48,6 +51,7 @@ public final class TableListings {
         this.catalog = catalog;
         this.columnTypes = new DescribedTypes(catalog, mapping);
         this.warnings = warnings;
+        this.product = ReportedProduct.of(mapping.dialect());
     }
 
     public static Listing tableTypes() {
@@ -149,7 +153,7 @@ public final class TableListings {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (int i = 0; i < columns.size(); i++) {
             Column column = columns.get(i);
-            if (names.matches(column.name())) {
+            if (names.matches(column.name()) || matchesFolded(names, column.name())) {
                 rows.add(column(table, column, declarations, i + 1));
             }
         }
@@ -247,7 +251,13 @@ public final class TableListings {
     /** A user who may not list tables still finds a table by its name. */
     private List<String> tables(SearchPattern names) {
         try {
-            return catalog.tableNames().stream().filter(names::matches).toList();
+            return catalog.tableNames().stream()
+                    .filter(name -> names.matches(name)
+                            || (matchesFolded(names, name)
+                                    && find(name)
+                                            .filter(TableListings::ignoresCase)
+                                            .isPresent()))
+                    .toList();
         } catch (QueryException failure) {
             String name = names.asName();
             if (name == null || !isDenial(failure)) {
@@ -258,7 +268,17 @@ public final class TableListings {
     }
 
     private Stream<View> views(SearchPattern names) {
-        return catalog.views().values().stream().filter(view -> names.matches(view.name()));
+        return catalog.views().values().stream()
+                .filter(view -> names.matches(view.name()) || (matchesFolded(names, view.name()) && ignoresCase(view)));
+    }
+
+    /** Another dialect has stored names as they were written, and a program for PostgreSQL looks for them in lower case. */
+    private boolean matchesFolded(SearchPattern names, String name) {
+        return product.foldsNames() && names.matches(name.toLowerCase(Locale.ROOT));
+    }
+
+    private static boolean ignoresCase(Named named) {
+        return named.nameCase() == NameCase.INSENSITIVE;
     }
 
     private static boolean isDenial(QueryException failure) {

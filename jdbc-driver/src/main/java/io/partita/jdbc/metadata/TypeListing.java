@@ -9,8 +9,11 @@ import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The types of the language: what {@code getTypeInfo} lists, by their JDBC types. */
@@ -27,8 +30,11 @@ public final class TypeListing {
                 .forEach(type -> rows.add(row(type, JdbcType.of(type, mapping))));
         for (String name : JdbcType.OTHER_NAMES) {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));
-            rows.add(row(type, JdbcType.of(type, mapping).declaredAs(DeclaredType.of(name), false)));
+            rows.add(row(type, JdbcType.of(type, mapping, DeclaredType.of(name), false)));
         }
+        // A dialect may have one name for several types.
+        Set<Object> names = new HashSet<>();
+        rows.removeIf(row -> !names.add(row[0]));
         // The sort is stable, so the closest type of each code stays first.
         rows.sort(Comparator.comparing(row -> (Integer) row[1]));
         return Listing.of(ListingColumns.TYPE_INFO, rows);
@@ -60,8 +66,8 @@ public final class TypeListing {
     }
 
     private static @Nullable String createParameters(JdbcType type) {
-        return switch (type.name()) {
-            case "VARCHAR", "CHAR", "NVARCHAR", "VARBINARY" -> "length";
+        return switch (type.name().toUpperCase(Locale.ROOT)) {
+            case "VARCHAR", "CHAR", "BPCHAR", "NVARCHAR", "VARBINARY" -> "length";
             case "DECIMAL", "NUMERIC" -> "precision,scale";
             default -> null;
         };

@@ -6,6 +6,8 @@ import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.StoreTarget.Directory;
 import io.partita.jdbc.open.StoreTarget.NamedMemory;
 import io.partita.jdbc.open.StoreTarget.PrivateMemory;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,15 +30,25 @@ import org.jspecify.annotations.Nullable;
  * @param settings the properties of the URL, then those given beside it, then the defaults
  */
 public record ConnectionUrl(String address, StoreTarget target, ConnectionSettings settings) {
-    /** What every URL of this driver begins with. */
+    /** What a URL of this driver begins with. */
     public static final String PREFIX = "jdbc:partita:";
+
+    /** Stands for {@link #PREFIX} with the dialect postgresql. JobRunr knows PostgreSQL by this beginning, and PostgreSQL's own driver does not claim it. */
+    private static final String POSTGRESQL_PREFIX = "jdbc:postgres-partita:";
 
     private static final String FORMS = "use jdbc:partita:mem:NAME, jdbc:partita:file:PATH, jdbc:partita://HOST:PORT,"
             + " jdbc:partita:dynamodb://REGION or jdbc:partita:dynamodb://HOST:PORT";
 
     /** Whether a URL is for this driver, be it right or wrong. */
     public static boolean isOurs(@Nullable String url) {
-        return url != null && url.startsWith(PREFIX);
+        return url != null && (url.startsWith(PREFIX) || url.startsWith(POSTGRESQL_PREFIX));
+    }
+
+    /** The address as metadata reports it in a dialect. */
+    public String addressIn(SessionOptions.Dialect dialect) {
+        return dialect.has(Meaning.POSTGRESQL_METADATA)
+                ? POSTGRESQL_PREFIX + address.substring(PREFIX.length())
+                : address;
     }
 
     /**
@@ -46,7 +58,7 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
      * @throws SQLException 08001 if the form is wrong, 22023 if a property or its value is; the message says which
      */
     public static ConnectionUrl parse(String url, Properties properties) throws SQLException {
-        String address = address(url);
+        String address = address(url).replaceFirst("^" + POSTGRESQL_PREFIX, PREFIX);
         ConnectionSettings settings = settings(url, properties);
         return new ConnectionUrl(address, target(address.substring(PREFIX.length()), settings), settings);
     }
@@ -61,6 +73,9 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         ConnectionSettings settings = ConnectionSettings.DEFAULT;
         for (Map.Entry<String, String> property : texts(properties).entrySet()) {
             settings = settings.with(ConnectionProperty.named(property.getKey()), property.getValue());
+        }
+        if (url.startsWith(POSTGRESQL_PREFIX)) {
+            settings = settings.with(ConnectionProperty.DIALECT, "postgresql");
         }
         int length = address(url).length();
         return length == url.length() ? settings : with(settings, url.substring(length + 1));

@@ -1,6 +1,8 @@
 package io.partita.jdbc.value;
 
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
 import java.sql.Array;
@@ -54,6 +56,27 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
 
     /** The type as metadata reports it. */
     public static JdbcType of(SqlType type, TypeMapping mapping) {
+        return standard(type, mapping).named(type, "", mapping);
+    }
+
+    /** The type of a declared column. */
+    public static JdbcType of(SqlType type, TypeMapping mapping, DeclaredType declared, boolean generated) {
+        return standard(type, mapping).declaredAs(declared, generated).named(type, declared.name(), mapping);
+    }
+
+    private JdbcType named(SqlType type, String declared, TypeMapping mapping) {
+        return mapping.dialect().has(Meaning.POSTGRESQL_METADATA)
+                ? new JdbcType(
+                        PostgresqlType.shortName(type, declared),
+                        isDecimal() ? Types.NUMERIC : code,
+                        javaClass,
+                        precision,
+                        scale,
+                        isIdentity)
+                : this;
+    }
+
+    private static JdbcType standard(SqlType type, TypeMapping mapping) {
         String name = switch (type) {
             case STRING, INTERVAL -> "VARCHAR";
             case NUMBER -> "DECIMAL";
@@ -94,7 +117,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
     }
 
     /** With the name of a declaration if that is standard, and with its length or digits if writes keep them. */
-    public JdbcType declaredAs(DeclaredType declared, boolean generated) {
+    private JdbcType declaredAs(DeclaredType declared, boolean generated) {
         boolean isSized = declared.isKept() && (isDecimal() || code == Types.VARBINARY || name.equals("VARCHAR"));
         List<Integer> size = isSized ? declared.arguments() : List.of();
         String shown = OTHER_NAMES.contains(declared.name()) ? declared.name() : name;

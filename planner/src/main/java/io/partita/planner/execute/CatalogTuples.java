@@ -8,6 +8,7 @@ import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.execute.operator.tuples.ListedTuples;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -17,7 +18,11 @@ import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.CatalogView;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,40 +31,77 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of the views of {@code information_schema}. */
+/** The rows of the views of {@code information_schema} and {@code pg_catalog}. */
 final class CatalogTuples {
-    private static final String SCHEMA = "public";
+    private static final String SCHEMA = PostgresqlSettings.SCHEMA;
 
     private final SqlCatalog catalog;
+    private final boolean isOfPostgresql;
+    private final String user;
+    private final Predicate<String> isWanted;
     private final List<Tuple> rows = new ArrayList<>();
 
-    private CatalogTuples(SqlCatalog catalog) {
+    /** @param only the name of the one table that is wanted, or null for all */
+    private CatalogTuples(SqlCatalog catalog, SessionOptions options, @Nullable AttributeValue only) {
         this.catalog = catalog;
+        this.isOfPostgresql = options.dialect().has(Meaning.POSTGRESQL_METADATA);
+        this.user = options.user();
+        this.isWanted = name -> !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
     }
 
     static Cursor<Row> open(RowNode.Catalog node, SqlCatalog catalog, Arguments arguments) {
-        AttributeValue only = node.table() == null ? null : node.table().evaluate(Row.EMPTY, arguments);
-        Predicate<String> isWanted =
-                name -> !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
-        CatalogTuples tuples = new CatalogTuples(catalog);
-        for (String name : catalog.tableNames().stream().filter(isWanted).toList()) {
-            arguments.stopCheck().run();
-            if (node.view() == CatalogView.TABLES) {
-                tuples.add(name, "BASE TABLE");
-            } else {
-                tuples.addColumns(name, tuples.columns(name));
-            }
-        }
-        for (View view : catalog.views().values().stream()
-                .filter(view -> isWanted.test(view.name()))
-                .toList()) {
-            if (node.view() == CatalogView.TABLES) {
-                tuples.add(view.name(), "VIEW");
-            } else {
-                tuples.addColumns(view.name(), tuples.columns(view));
-            }
-        }
+        CatalogTuples tuples = new CatalogTuples(
+                catalog,
+                arguments.execution() == null
+                        ? SessionOptions.DEFAULT
+                        : arguments.execution().options(),
+                node.table() == null ? null : node.table().evaluate(Row.EMPTY, arguments));
+        tuples.list(node.view(), arguments);
         return new ListedTuples(tuples.rows);
+    }
+
+    private void list(CatalogView listed, Arguments arguments) {
+        switch (listed) {
+            case TABLES -> {
+                tables().forEach(name -> add(name, "BASE TABLE"));
+                views().forEach(view -> add(view.name(), "VIEW"));
+            }
+            case COLUMNS -> {
+                for (String name : tables()) {
+                    arguments.stopCheck().run();
+                    addColumns(name, columns(name));
+                }
+                views().forEach(view -> addColumns(view.name(), columns(view)));
+            }
+            case SEQUENCES -> catalog.sequences().all().forEach(this::addSequence);
+            case PG_TABLES -> tables().forEach(name -> addRow(SCHEMA, name, user, null, false, false, false));
+            case PG_VIEWS -> views().forEach(view -> addRow(SCHEMA, view.name(), user, view.query()));
+            case PG_SETTINGS ->
+                PostgresqlSettings.in(arguments.timeZone())
+                        .forEach(setting -> addRow(setting.name(), setting.value(), setting.description()));
+        }
+    }
+
+    private List<String> tables() {
+        return catalog.tableNames().stream().filter(isWanted).toList();
+    }
+
+    private List<View> views() {
+        return catalog.views().values().stream()
+                .filter(view -> isWanted.test(view.name()))
+                .toList();
+    }
+
+    private void addSequence(Sequence sequence) {
+        Sequence.Limits limits = sequence.limits();
+        add(
+                sequence.name(),
+                "bigint",
+                String.valueOf(limits.first()),
+                String.valueOf(limits.min()),
+                String.valueOf(limits.max()),
+                String.valueOf(sequence.increment()),
+                limits.cycles() ? "YES" : "NO");
     }
 
     /** None if the table is gone, or the user may not describe it. */
@@ -98,7 +140,9 @@ final class CatalogTuples {
                     i + 1,
                     column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
                     column.isNullable() ? "YES" : "NO",
-                    type.name().toLowerCase(Locale.ROOT),
+                    isOfPostgresql
+                            ? PostgresqlType.standardName(column.type(), type.name())
+                            : type.name().toLowerCase(Locale.ROOT),
                     column.type() == SqlType.STRING ? size : null,
                     isDecimal ? size : null,
                     !isDecimal
@@ -108,8 +152,14 @@ final class CatalogTuples {
         }
     }
 
-    private void add(String table, @Nullable Object... values) {
-        rows.add(new Tuple(Stream.concat(ShownRows.row(null, SCHEMA, table).stream(), ShownRows.row(values).stream())
-                .toArray(AttributeValue[]::new)));
+    /** Adds a row that begins with the catalog, the schema and the name of an object. */
+    private void add(String name, @Nullable Object... values) {
+        addRow(Stream.concat(
+                        Stream.of(isOfPostgresql ? PostgresqlSettings.DATABASE : null, SCHEMA, name), Stream.of(values))
+                .toArray());
+    }
+
+    private void addRow(@Nullable Object... values) {
+        rows.add(new Tuple(ShownRows.row(values).toArray(AttributeValue[]::new)));
     }
 }

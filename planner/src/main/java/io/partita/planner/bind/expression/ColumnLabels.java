@@ -2,12 +2,27 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.Optional;
 
 /** The label of a column without an alias. */
 public final class ColumnLabels {
     private static final int LONGEST = 128;
 
     private ColumnLabels() {}
+
+    /** The alias of an item as the dialect reads it. */
+    public static Optional<Identifier> alias(Query.Output output, SessionOptions.Dialect dialect) {
+        return dialect.has(Meaning.POSTGRESQL_METADATA) ? PostgresqlLabels.alias(output) : output.alias();
+    }
+
+    /** The label of a column of VALUES, counted from 1. */
+    public static String ofValues(int number, SessionOptions.Dialect dialect) {
+        return (dialect.has(Meaning.POSTGRESQL_METADATA) ? "column" : "_") + number;
+    }
 
     /** An expression that is no path is called by its text. */
     public static String ofText(String written) {

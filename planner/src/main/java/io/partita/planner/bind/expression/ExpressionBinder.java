@@ -9,7 +9,9 @@ import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Column;
@@ -32,6 +34,7 @@ import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 /** Expressions over the attributes of one table, or over none. */
 public final class ExpressionBinder {
 
-    private static final Set<String> OF_SESSION = Set.of("CURRENT_USER", "SESSION_USER", "CURRENT_SCHEMA");
+    private static final Set<String> OF_SESSION =
+            Set.of("CURRENT_USER", "SESSION_USER", "CURRENT_SCHEMA", "CURRENT_CATALOG");
 
     private final Binding binding;
     private final @Nullable Scope scope;
@@ -542,6 +546,11 @@ public final class ExpressionBinder {
             throw BindingRefusals.notYet("subqueries outside of a SELECT are", expression.position());
         }
         return scope.subquery(expression);
+    }
+
+    /** The alias that an item of SELECT has, or that the dialect gives it. */
+    public Optional<Identifier> alias(Query.Output output) {
+        return ColumnLabels.alias(output, binding.options().dialect());
     }
 
     /** An expression as it is written. */

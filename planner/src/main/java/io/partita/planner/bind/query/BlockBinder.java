@@ -217,14 +217,15 @@ final class BlockBinder {
 
     private Item item(Output output) {
         Scalar scalar = expressions.bind(output.expression());
-        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
+        Optional<Identifier> alias = expressions.alias(output);
+        String label = alias.map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
         return new Item(
                 scalar,
                 scope.origin(scalar)
                         .map(column -> column.as(label))
                         .orElseGet(() -> SelectListBinder.withPath(
                                 types.describe(label, scalar), output.expression(), scalar, expressions)),
-                output.alias());
+                alias);
     }
 
     private String label(Expression expression, Scalar scalar) {

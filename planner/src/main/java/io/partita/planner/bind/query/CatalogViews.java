@@ -3,14 +3,19 @@ package io.partita.planner.bind.query;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.CatalogView;
 import io.partita.planner.model.plan.RowNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Binds the views of {@code information_schema}. */
+/** Binds the views of {@code information_schema} and {@code pg_catalog}. */
 final class CatalogViews {
     /** The catalog is not counted before it is read. */
     private static final double ROWS = 100;
@@ -23,24 +28,39 @@ final class CatalogViews {
      * @throws QueryException UNKNOWN_TABLE if the schema has no such view
      */
     static @Nullable CatalogView find(Relation.TableReference reference) {
-        if (reference.index().isEmpty() || !reference.table().text().equalsIgnoreCase(CatalogView.SCHEMA)) {
+        String first = reference.table().text();
+        if (reference.index().isEmpty()) {
+            return Stream.of(CatalogView.values())
+                    .filter(view -> view.isOnSearchPath() && view.name().equalsIgnoreCase(first))
+                    .findFirst()
+                    .orElse(null);
+        }
+        List<CatalogView> views = Stream.of(CatalogView.values())
+                .filter(view -> view.schema().equalsIgnoreCase(first))
+                .toList();
+        if (views.isEmpty()) {
             return null;
         }
         Identifier name = reference.index().get();
-        return Stream.of(CatalogView.values())
+        return views.stream()
                 .filter(view -> view.name().equalsIgnoreCase(name.text()))
                 .findFirst()
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_TABLE,
-                        CatalogView.SCHEMA + " has the views tables and columns, but not " + name.text()
-                                + "; SHOW and JDBC's DatabaseMetaData tell the rest",
+                        views.get(0).schema() + " has the views "
+                                + views.stream().map(CatalogView::viewName).collect(Collectors.joining(", "))
+                                + ", but not " + name.text() + "; SHOW and JDBC's DatabaseMetaData tell the rest",
                         name.position()));
     }
 
-    static BoundRelation.Query bind(CatalogView view) {
-        return new BoundRelation.Query(
-                new BoundRelation.Planned(
-                        new RowNode.Catalog(view, null), view.columns().size(), ROWS),
-                view.columns());
+    /** A table or view of the user hides a view of the catalog that is named without its schema. */
+    static Optional<BoundRelation.Query> bind(Relation.TableReference reference, Binding binding) {
+        return Optional.ofNullable(find(reference))
+                .filter(view -> reference.index().isPresent()
+                        || RelationLookup.find(reference.table(), binding.catalog()) == null)
+                .map(view -> new BoundRelation.Query(
+                        new BoundRelation.Planned(
+                                new RowNode.Catalog(view, null), view.columns().size(), ROWS),
+                        view.columns()));
     }
 }

@@ -102,7 +102,7 @@ final class CommonTables {
     }
 
     private BoundRelation.Query plain(CommonTable table, @Nullable VisibleTable before) {
-        return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns());
+        return seeing(before, () -> relations.open(table.query(), null)).renamed(relations.aliases(table.columns()));
     }
 
     /** A table of WITH RECURSIVE that does not name itself is a plain one. */
@@ -117,7 +117,7 @@ final class CommonTables {
         Function<Query.QueryBody, Query> part = body -> new Query(
                 query.with(), query.recursive(), body, List.of(), Optional.empty(), Optional.empty(), body.position());
         BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), null))
-                .renamed(table.columns());
+                .renamed(relations.aliases(table.columns()));
         BoundRelation.Latest latest = new BoundRelation.Latest(identity, labels(seed));
         AtomicBoolean isNamed = new AtomicBoolean();
         BoundRelation.Query step = seeing(

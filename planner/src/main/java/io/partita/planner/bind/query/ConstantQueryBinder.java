@@ -7,6 +7,7 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ColumnLabels;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.model.expression.Scalar;
@@ -75,7 +76,12 @@ final class ConstantQueryBinder {
             List<CommonColumn.Branch> branches = new ArrayList<>();
             for (List<Scalar> row : rows) {
                 branches.add(CommonColumn.Branch.of(
-                        new ColumnDescription("_" + (i + 1), types.of(row.get(i)), null, null)
+                        new ColumnDescription(
+                                        ColumnLabels.ofValues(
+                                                i + 1, binding.options().dialect()),
+                                        types.of(row.get(i)),
+                                        null,
+                                        null)
                                 .withForm(types.forms().of(row.get(i))),
                         row.get(i)));
             }

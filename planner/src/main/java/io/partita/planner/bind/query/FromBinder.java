@@ -88,7 +88,7 @@ final class FromBinder {
             return table(table);
         } else if (relation instanceof Derived derived) {
             Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
-            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns()));
+            return columns(name, relations.open(derived.query(), outer).renamed(relations.aliases(derived.columns())));
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {
@@ -107,8 +107,11 @@ final class FromBinder {
     private Supplier<BoundRelation> table(TableReference reference) {
         Identifier name = reference.alias().orElse(reference.index().orElse(reference.table()));
         Optional<BoundRelation.Query> common = reference.index().isEmpty()
-                ? relations.commonTables().find(reference.table(), outer != null)
-                : Optional.ofNullable(CatalogViews.find(reference)).map(CatalogViews::bind);
+                ? relations
+                        .commonTables()
+                        .find(reference.table(), outer != null)
+                        .or(() -> CatalogViews.bind(reference, binding))
+                : CatalogViews.bind(reference, binding);
         if (common.isPresent()) {
             return columns(name, common.get());
         }

@@ -13,7 +13,9 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ColumnLabels;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -151,7 +153,14 @@ public final class RelationBinder {
                 : new ConstantQueryBinder(binding).relation(values);
     }
 
-    private static QueryBody union(List<Expression.RowValue> rows) {
+    /** A list of column names behind the alias of a query, as the dialect reads it. */
+    List<Identifier> aliases(List<Identifier> names) {
+        return binding.options().dialect().has(Meaning.POSTGRESQL_METADATA)
+                ? names.stream().map(Identifier::folded).toList()
+                : names;
+    }
+
+    private QueryBody union(List<Expression.RowValue> rows) {
         Position at = rows.get(0).position();
         if (rows.size() > 1) {
             int half = rows.size() / 2;
@@ -165,7 +174,13 @@ public final class RelationBinder {
         List<Query.SelectItem> items = new ArrayList<>();
         for (Expression value : rows.get(0).elements()) {
             items.add(new Query.Output(
-                    value, Optional.of(new Identifier("_" + (items.size() + 1), true, at)), value.position()));
+                    value,
+                    Optional.of(new Identifier(
+                            ColumnLabels.ofValues(
+                                    items.size() + 1, binding.options().dialect()),
+                            true,
+                            at)),
+                    value.position()));
         }
         return new Select(
                 List.of(),

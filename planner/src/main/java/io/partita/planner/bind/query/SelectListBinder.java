@@ -84,7 +84,8 @@ public final class SelectListBinder {
 
     private Item bind(Output output) {
         Scalar scalar = expressions.bind(output.expression());
-        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
+        Optional<Identifier> alias = expressions.alias(output);
+        String label = alias.map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
         ColumnDescription column = describe(label, scalar);
         if (scope != null && output.expression() instanceof Expression.PathExpression path) {
             column = scope.viewColumn(path)
@@ -95,7 +96,7 @@ public final class SelectListBinder {
         return new Item(
                 scalar,
                 column.source() == null ? withPath(column, output.expression(), scalar, expressions) : column,
-                output.alias());
+                alias);
     }
 
     /** Names a column by its whole path if it steps into a computed document. Its last name may be that of another column. */

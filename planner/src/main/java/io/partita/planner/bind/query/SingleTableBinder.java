@@ -162,7 +162,8 @@ final class SingleTableBinder {
 
     private Selected count() {
         Output output = (Output) select.items().get(0);
-        String label = output.alias().map(Identifier::text).orElseGet(() -> expressions.text(output.expression()));
+        String label =
+                expressions.alias(output).map(Identifier::text).orElseGet(() -> expressions.text(output.expression()));
         ColumnDescription column = new ColumnDescription(label, SqlType.BIGINT, null, null);
         return new Selected(new CountOfItems(), List.of(column), List.of());
     }

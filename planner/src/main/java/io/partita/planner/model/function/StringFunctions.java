@@ -3,6 +3,7 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.LibraryFunction.Body;
+import io.partita.planner.model.session.PostgresqlSettings;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -160,13 +161,22 @@ final class StringFunctions {
             strict(
                     "VERSION() STRING",
                     "the name and version of the product that executes the statement",
-                    in -> BuildVersion.TEXT),
+                    in -> ServerFacts.VERSION),
             NamedFunction.operator(
                     Theme.STRING,
                     "CURRENT_USER() STRING",
                     "the property user of the connection, or empty text",
                     SessionUser.CURRENT_USER,
                     "SESSION_USER"),
+            strict(
+                    "CURRENT_DATABASE() STRING",
+                    "always partita",
+                    in -> AttributeValue.of(PostgresqlSettings.DATABASE),
+                    "CURRENT_CATALOG"),
+            strict(
+                    "CURRENT_SETTING(name STRING [, optional BOOLEAN]) STRING",
+                    "a setting of SHOW ALL; NULL for an unknown one that is optional",
+                    ServerFacts::setting),
             strict("CURRENT_SCHEMA() STRING", "always public", in -> AttributeValue.of("public")),
             strict(
                     "CURRENT_TIMEZONE() STRING",

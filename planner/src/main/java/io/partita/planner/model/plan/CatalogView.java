@@ -6,48 +6,54 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The views of {@code information_schema}. */
+/** The views of {@code information_schema} and {@code pg_catalog}. A column is text, unless its name here ends in # for a number or ? for a truth value. */
 public enum CatalogView {
-    TABLES(text("table_type")),
+    TABLES("table_catalog table_schema table_name table_type"),
     COLUMNS(
-            text("column_name"),
-            number("ordinal_position"),
-            text("column_default"),
-            text("is_nullable"),
-            text("data_type"),
-            number("character_maximum_length"),
-            number("numeric_precision"),
-            number("numeric_scale"),
-            text("is_identity"));
-
-    public static final String SCHEMA = "information_schema";
-
-    /** The place of {@code table_name} among the columns of every view. */
-    public static final int TABLE_NAME = 2;
+            "table_catalog table_schema table_name column_name ordinal_position# column_default is_nullable data_type character_maximum_length# numeric_precision# numeric_scale# is_identity"),
+    SEQUENCES(
+            "sequence_catalog sequence_schema sequence_name data_type start_value minimum_value maximum_value increment cycle_option"),
+    PG_TABLES("schemaname tablename tableowner tablespace hasrules? hastriggers? rowsecurity?"),
+    PG_VIEWS("schemaname viewname viewowner definition"),
+    PG_SETTINGS("name setting short_desc");
 
     @SuppressWarnings("ImmutableEnumChecker") // The list cannot be changed.
     private final List<ColumnDescription> columns;
 
-    CatalogView(ColumnDescription... own) {
-        this.columns = Stream.concat(
-                        Stream.of(text("table_catalog"), text("table_schema"), text("table_name")), Stream.of(own))
-                .toList();
+    CatalogView(String names) {
+        this.columns = Stream.of(names.split(" ")).map(CatalogView::column).toList();
     }
 
-    private static ColumnDescription text(String label) {
-        return new ColumnDescription(label, SqlType.STRING, null, null);
-    }
-
-    private static ColumnDescription number(String label) {
-        return new ColumnDescription(label, SqlType.BIGINT, null, null);
+    private static ColumnDescription column(String name) {
+        SqlType type = name.endsWith("#") ? SqlType.BIGINT : name.endsWith("?") ? SqlType.BOOLEAN : SqlType.STRING;
+        return new ColumnDescription(
+                type == SqlType.STRING ? name : name.substring(0, name.length() - 1), type, null, null);
     }
 
     public List<ColumnDescription> columns() {
         return columns;
     }
 
+    /** Whether a condition on this column spares the description of other tables. */
+    public boolean isTableName(int column) {
+        return columns.get(column).label().equals("table_name");
+    }
+
+    /** Whether it is found without its schema. */
+    public boolean isOnSearchPath() {
+        return name().startsWith("PG_");
+    }
+
+    public String schema() {
+        return isOnSearchPath() ? "pg_catalog" : "information_schema";
+    }
+
+    public String viewName() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
     /** Its name in a statement. */
     public String text() {
-        return SCHEMA + "." + name().toLowerCase(Locale.ROOT);
+        return schema() + "." + viewName();
     }
 }

@@ -10,10 +10,9 @@ import org.flywaydb.core.internal.jdbc.JdbcTemplate;
 
 /** All tables, views and sequences of the database, as the schema that Flyway needs. */
 final class OnlySchema extends Schema<MigratedDatabase, MigratedTable> {
-    static final String NAME = "default";
 
-    OnlySchema(JdbcTemplate jdbc, MigratedDatabase database) {
-        super(jdbc, database, NAME);
+    OnlySchema(JdbcTemplate jdbc, MigratedDatabase database, String name) {
+        super(jdbc, database, name);
     }
 
     /** The names of the tables of a JDBC table type. */

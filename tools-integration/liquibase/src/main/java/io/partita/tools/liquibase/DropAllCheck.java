@@ -30,7 +30,7 @@ public final class DropAllCheck extends AbstractCommandStep {
         Database database = command.getArgumentValue(DbUrlConnectionArgumentsCommandStep.DATABASE_ARG);
         return database == null
                 ? String.valueOf(command.getArgumentValue(DbUrlConnectionArgumentsCommandStep.URL_ARG))
-                        .startsWith("jdbc:partita:")
+                        .matches("jdbc:(postgres-)?partita:.*")
                 : database instanceof PartitaDatabase;
     }
 

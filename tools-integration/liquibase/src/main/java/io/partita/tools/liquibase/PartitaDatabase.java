@@ -6,10 +6,12 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import liquibase.CatalogAndSchema;
 import liquibase.database.AbstractJdbcDatabase;
 import liquibase.database.DatabaseConnection;
+import liquibase.database.ObjectQuotingStrategy;
 import liquibase.database.jvm.JdbcConnection;
 import liquibase.exception.DatabaseException;
 import liquibase.exception.LiquibaseException;
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Partita as Liquibase sees it: tables, constraints, indexes, views and sequences, without schemas. */
 public final class PartitaDatabase extends AbstractJdbcDatabase {
+    private static final String POSTGRESQL = "PostgreSQL";
     private static final Set<Class<?>> ABSENT = Set.of(Schema.class, Catalog.class);
+
+    private boolean isPostgresql;
 
     public PartitaDatabase() {
         setCurrentDateTimeFunction("CURRENT_TIMESTAMP");
@@ -31,8 +36,19 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     }
 
     @Override
+    public void setConnection(DatabaseConnection connection) {
+        try {
+            isPostgresql = POSTGRESQL.equals(connection.getDatabaseProductName());
+        } catch (DatabaseException failure) {
+            throw new UnexpectedLiquibaseException(failure);
+        }
+        super.setConnection(connection);
+    }
+
+    /** What the attribute {@code dbms} of a changelog is compared with. */
+    @Override
     public String getShortName() {
-        return "partita";
+        return isPostgresql ? "postgresql" : "partita";
     }
 
     @Override
@@ -40,9 +56,10 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         return "Partita";
     }
 
+    /** Before the class for PostgreSQL, which also claims the dialect postgresql. */
     @Override
     public int getPriority() {
-        return PRIORITY_DEFAULT;
+        return PRIORITY_DATABASE;
     }
 
     @Override
@@ -52,12 +69,22 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
 
     @Override
     public boolean isCorrectDatabaseImplementation(DatabaseConnection connection) throws DatabaseException {
-        return getDefaultDatabaseProductName().equals(connection.getDatabaseProductName());
+        String product = connection.getDatabaseProductName();
+        try {
+            return getDefaultDatabaseProductName().equals(product)
+                    || (POSTGRESQL.equals(product)
+                            && connection instanceof JdbcConnection jdbc
+                            && jdbc.getMetaData().getDriverName().startsWith(getDefaultDatabaseProductName()));
+        } catch (SQLException failure) {
+            throw new DatabaseException(failure);
+        }
     }
 
     @Override
     public @Nullable String getDefaultDriver(String url) {
-        return url.startsWith("jdbc:partita:") ? "io.partita.jdbc.PartitaDriver" : null;
+        return url.startsWith("jdbc:partita:") || url.startsWith("jdbc:postgres-partita:")
+                ? "io.partita.jdbc.PartitaDriver"
+                : null;
     }
 
     @Override
@@ -104,10 +131,29 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         }
     }
 
-    /** Names are stored as they are written. */
+    /** Names are stored as they are written, unless the dialect puts them in lower case. */
     @Override
     public String correctObjectName(String name, Class<? extends DatabaseObject> type) {
-        return name;
+        return isPostgresql
+                        && name != null
+                        && quotingStrategy != ObjectQuotingStrategy.QUOTE_ALL_OBJECTS
+                        && !isQuotedForCase(name)
+                ? name.toLowerCase(Locale.ROOT)
+                : name;
+    }
+
+    @Override
+    public String escapeObjectName(String name, Class<? extends DatabaseObject> type) {
+        return isQuotedForCase(name) ? quoteObject(name, type) : super.escapeObjectName(name, type);
+    }
+
+    /** Liquibase quotes a name in mixed case for PostgreSQL, and applications rely on that. */
+    private boolean isQuotedForCase(@Nullable String name) {
+        return isPostgresql
+                && quotingStrategy == ObjectQuotingStrategy.LEGACY
+                && name != null
+                && !name.equals(name.toLowerCase(Locale.ROOT))
+                && !name.equals(name.toUpperCase(Locale.ROOT));
     }
 
     @Override
@@ -130,7 +176,9 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     public void dropDatabaseObjects(CatalogAndSchema schema, SnapshotControl control) throws LiquibaseException {
         for (String name :
                 Arrays.asList(schema.getSchemaName(), schema.getCatalogName(), defaultSchemaName, defaultCatalogName)) {
-            if (name != null && !name.isBlank()) {
+            if (name != null
+                    && !name.isBlank()
+                    && !(isPostgresql && (name.equals("public") || name.equals("partita")))) {
                 throw new DatabaseException(noSchema(name));
             }
         }

@@ -5,7 +5,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
-import io.partita.planner.model.plan.CatalogView;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
@@ -179,7 +178,8 @@ public final class RelationConversion {
                         .findFirst()
                         .orElse(node);
             } else if (call.function() == ScalarFunctions.EQUAL
-                    && call.operands().get(0).equals(new Scalar.Column(CatalogView.TABLE_NAME))
+                    && call.operands().get(0) instanceof Scalar.Column column
+                    && catalog.view().isTableName(column.index())
                     && call.operands().get(1).isConstant()) {
                 return new RowNode.Catalog(catalog.view(), call.operands().get(1));
             }

@@ -1,0 +1,59 @@
+package io.partita.jdbc.metadata;
+
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The database that metadata describes in a dialect. The name and version of the driver are the same in all.
+ *
+ * @param catalog of all tables, or null if there are no catalogs
+ * @param schema of all tables, or null if there are no schemas
+ * @param foldsNames whether unquoted names are stored and found in lower case
+ */
+public record ReportedProduct(
+        String name,
+        ProductVersion version,
+        @Nullable String catalog,
+        @Nullable String schema,
+        boolean foldsNames) {
+    public static final ReportedProduct PARTITA =
+            new ReportedProduct("Partita", ProductVersion.ofThisBuild(), null, null, false);
+
+    private static final ReportedProduct POSTGRESQL = new ReportedProduct(
+            PostgresqlSettings.PRODUCT,
+            new ProductVersion(PostgresqlSettings.VERSION, PostgresqlSettings.MAJOR_VERSION, 0),
+            PostgresqlSettings.DATABASE,
+            PostgresqlSettings.SCHEMA,
+            true);
+
+    public static ReportedProduct of(SessionOptions.Dialect dialect) {
+        return dialect.has(Meaning.POSTGRESQL_METADATA) ? POSTGRESQL : PARTITA;
+    }
+
+    /** Whether the arguments of a listing select the tables. */
+    public boolean isSelectedBy(@Nullable String catalogName, @Nullable String schemaPattern) {
+        return (SearchPattern.matchesNothing(catalogName) || Objects.equals(catalogName, catalog))
+                && SearchPattern.matchesSchema(schemaPattern);
+    }
+
+    public Listing catalogs() {
+        return listing(ListingColumns.CATALOGS, catalog);
+    }
+
+    public Listing schemas() {
+        return listing(ListingColumns.SCHEMAS, schema, catalog);
+    }
+
+    private static Listing listing(ListingColumns columns, @Nullable Object... row) {
+        return row[0] == null ? Listing.empty(columns) : Listing.of(columns, List.<@Nullable Object[]>of(row));
+    }
+
+    /** Gives the tables in a listing their catalog and schema. */
+    public Listing qualify(Listing listing) {
+        return listing.with("TABLE_CAT", catalog).with("TABLE_SCHEM", schema);
+    }
+}

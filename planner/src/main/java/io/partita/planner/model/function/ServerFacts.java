@@ -1,0 +1,46 @@
+package io.partita.planner.model.function;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.PostgresqlSettings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+
+/** The results of VERSION() and CURRENT_SETTING(). */
+public final class ServerFacts {
+    private static final String BUILD = read();
+
+    static final AttributeValue VERSION = AttributeValue.of(BUILD);
+
+    /** Programs read PostgreSQL's release from its first two words. */
+    public static final AttributeValue POSTGRESQL_VERSION =
+            AttributeValue.of(PostgresqlSettings.PRODUCT + " " + PostgresqlSettings.VERSION + " (" + BUILD + ")");
+
+    private ServerFacts() {}
+
+    static AttributeValue setting(Inputs in) {
+        for (PostgresqlSettings.Setting setting : PostgresqlSettings.in(in.timeZone())) {
+            if (setting.name().equalsIgnoreCase(in.text(0))) {
+                return AttributeValue.of(setting.value());
+            }
+        }
+        if (in.has(1) && Truth.isTrue(in.value(1))) {
+            return AttributeValue.nullValue();
+        }
+        throw new QueryException(
+                QueryErrorCode.UNKNOWN_INDEX, "there is no setting " + in.text(0) + "; SHOW ALL lists them");
+    }
+
+    /** The build writes the version into a resource. */
+    private static String read() {
+        try (InputStream resource = ServerFacts.class.getResourceAsStream("version.txt")) {
+            return new String(resource.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException("the resource version.txt of the planner cannot be read", unreadable);
+        }
+    }
+}
