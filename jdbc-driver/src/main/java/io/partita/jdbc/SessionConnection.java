@@ -19,6 +19,7 @@ import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.sql.Array;
@@ -48,6 +49,7 @@ final class SessionConnection extends TransactedConnection {
     private final QueryEngine engine;
     private final LongSupplier nanoClock;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private final DrawnNumbers drawn = new DrawnNumbers();
     // Weak, because a statement that its user forgot has nothing left to close.
     private final Set<SessionStatement> statements =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -67,6 +69,10 @@ final class SessionConnection extends TransactedConnection {
     }
 
     // ---- what statements ask ----
+
+    DrawnNumbers drawn() {
+        return drawn;
+    }
 
     QueryEngine engine() {
         return engine;

@@ -198,6 +198,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         Execution begun = newExecution(connection.optionsIn(zone), zone, connection.nanoClock());
         ProgressListener listener = progressListener;
         begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
+        begun.continueFrom(connection.drawn());
         execution = begun;
         return begun;
     }

@@ -8,6 +8,7 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
@@ -37,6 +38,7 @@ final class SessionState {
     private final ServedTransaction transaction;
     private final Messages messages = new Messages();
     private final Stopper stopper = new Stopper();
+    private final DrawnNumbers drawn = new DrawnNumbers();
 
     /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
     private final NavigableMap<Long, ServedStatement> results = new ConcurrentSkipListMap<>();
@@ -157,6 +159,7 @@ final class SessionState {
         ServedStatement statement =
                 new ServedStatement(source.options(), request.settings(), requestBytes.getAndSet(0));
         statement.execution().onProgress(progress);
+        statement.execution().continueFrom(drawn);
         stopper.watch(statement);
         if (request.definition() != caughtUp) {
             workspace.catchUp(request.definition());

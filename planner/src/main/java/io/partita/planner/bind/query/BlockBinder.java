@@ -196,16 +196,17 @@ final class BlockBinder {
             throw BindingRefusals.invalid("* needs a table: add FROM", star.position());
         }
         List<Item> items = new ArrayList<>();
-        List<String> merged = new ArrayList<>();
+        List<Scalar> merged = new ArrayList<>();
         starred.addAll(sources);
         for (FromSource source : sources) {
             for (int column : source.all()) {
                 ColumnDescription description = source.describe(column);
-                Scalar shared = star.qualifier().isEmpty() ? scope.merged(description.label()) : null;
-                if (shared != null && merged.contains(description.label())) {
+                Scalar shared = star.qualifier().isEmpty() ? scope.merged(source, description.label()) : null;
+                if (shared != null && merged.contains(shared)) {
                     continue;
+                } else if (shared != null) {
+                    merged.add(shared);
                 }
-                merged.add(description.label());
                 Expression written = new PathExpression(
                         new Identifier(description.label(), true, star.position()), List.of(), star.position());
                 Scalar field = shared == null ? scope.field(source, column, written) : shared;

@@ -102,6 +102,9 @@ final class CommonTables {
     }
 
     private BoundRelation.Query plain(CommonTable table, @Nullable VisibleTable before) {
+        if (!table.traces().isEmpty()) {
+            throw RecursionTraces.misplaced(table);
+        }
         return seeing(before, () -> relations.open(table.query(), null)).renamed(relations.aliases(table.columns()));
     }
 
@@ -118,6 +121,12 @@ final class CommonTables {
                 query.with(), query.recursive(), body, List.of(), Optional.empty(), Optional.empty(), body.position());
         BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), null))
                 .renamed(relations.aliases(table.columns()));
+        if (!table.traces().isEmpty()) {
+            List<Identifier> columns = labels(seed).stream()
+                    .map(label -> new Identifier(label, true, table.position()))
+                    .toList();
+            return recursive(new RecursionTraces(table, columns).rewritten(union), identity, before);
+        }
         BoundRelation.Latest latest = new BoundRelation.Latest(identity, labels(seed));
         AtomicBoolean isNamed = new AtomicBoolean();
         BoundRelation.Query step = seeing(

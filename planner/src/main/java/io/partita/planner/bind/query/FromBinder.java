@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -261,8 +262,7 @@ final class FromBinder {
 
     /** The equality of a column that both sides have; its bare name stands for the one value from now on. */
     private Scalar shared(Identifier name, JoinKind kind, List<FromSource> left, List<FromSource> right) {
-        Scalar merged = scope.merged(name.text());
-        Scalar ofLeft = merged == null ? column(name, left) : merged;
+        Scalar ofLeft = column(name, left);
         Scalar ofRight = column(name, right);
         Expression written = new Expression.PathExpression(name, List.of(), name.position());
         scope.merge(
@@ -271,15 +271,19 @@ final class FromBinder {
                     case RIGHT -> ofRight;
                     case FULL -> new Scalar.Call(ScalarFunctions.COALESCE, List.of(ofLeft, ofRight));
                     default -> ofLeft;
-                });
+                },
+                Stream.concat(left.stream(), right.stream()).toList());
         return new Scalar.Call(
                 ScalarFunctions.EQUAL, expressions.compared().of(List.of(written, written), List.of(ofLeft, ofRight)));
     }
 
     private Scalar column(Identifier name, List<FromSource> side) {
         for (FromSource source : side) {
+            Scalar merged = scope.merged(source, name.text());
             OptionalInt known = source.known(name);
-            if (known.isPresent()) {
+            if (merged != null) {
+                return merged;
+            } else if (known.isPresent()) {
                 return scope.field(source, known.getAsInt(), new NullLiteral(name.position()));
             }
         }

@@ -57,6 +57,7 @@ final class RelationScope implements Scope {
     private final List<Field> fields = new ArrayList<>();
     private final Map<SourceColumn, Scalar.Column> fieldsOfSources = new HashMap<>();
     private final Map<String, Scalar> merged = new HashMap<>();
+    private final Map<NamedColumn, Scalar> mergedOfSources = new HashMap<>();
     private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
     private @Nullable SubqueryBinder subqueries;
@@ -77,6 +78,8 @@ final class RelationScope implements Scope {
      * @param written what the statement calls it
      */
     private record Field(Object identity, Supplier<BoundField> meaning, ColumnDescription column, Expression written) {}
+
+    private record NamedColumn(FromSource source, String name) {}
 
     /** A column of a source. */
     private record SourceColumn(FromSource source, int column) {}
@@ -130,14 +133,15 @@ final class RelationScope implements Scope {
     }
 
     /** Lets the bare name of a column that a join has in common stand for one value. */
-    void merge(String name, Scalar value) {
+    void merge(String name, Scalar value, List<FromSource> joined) {
+        joined.forEach(source -> mergedOfSources.put(new NamedColumn(source, name), value));
         merged.put(name, value);
     }
 
-    /** The value of a column that a join has in common, or null. */
+    /** The value of a column that a join of this source has in common, or null. */
     @Nullable
-    Scalar merged(String name) {
-        return merged.get(name);
+    Scalar merged(FromSource source, String name) {
+        return mergedOfSources.get(new NamedColumn(source, name));
     }
 
     /** Lets the call of a function that makes rows stand for the only column of a source. */
