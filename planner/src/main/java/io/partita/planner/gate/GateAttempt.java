@@ -126,7 +126,7 @@ final class GateAttempt {
             return;
         }
         sent.set(place, request.with(table.guard(request.options())));
-        if (ClientWrite.isValid(table, request)) {
+        if (ClientWrite.isNeeded(table) && ClientWrite.isValid(table, request)) {
             group.writes = group.writes == null ? group.catalog.begin(table, group::find) : group.writes;
             group.places.add(place);
             refusing(place, () -> {

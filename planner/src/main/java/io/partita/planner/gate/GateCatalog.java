@@ -16,6 +16,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.Workers;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -90,7 +91,7 @@ final class GateCatalog {
     SqlTable writable(String name) {
         SqlTable table = find(name);
         if (table != null
-                && (table.rules().change() != null
+                && (changesRows(table)
                         || table.rules().lackGuards(table.description().created())
                         || hasLostGuards(table))) {
             throw new UnsettledTable(this, table);
@@ -101,6 +102,16 @@ final class GateCatalog {
                     "The schema of table " + prefix + name + " names an ordinary table for its guards");
         }
         return table;
+    }
+
+    /** While a change only waits for its indexes, the record has the final rules already. */
+    private static boolean changesRows(SqlTable table) {
+        PendingChange change = table.rules().change();
+        return change != null
+                && (change.steps().addedIndexes().isEmpty()
+                        || !change.steps()
+                                .equals(change.steps()
+                                        .onlyIndexes(change.steps().schema())));
     }
 
     private boolean hasLostGuards(SqlTable table) {

@@ -12,21 +12,20 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.execute.transaction.MergedWrite;
 import io.partita.planner.execute.transaction.WriteEvaluation;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
-import io.partita.planner.model.column.ColumnRule;
-import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.PackedBytes;
-import io.partita.planner.model.expression.Truth;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,6 +84,16 @@ public final class ClientWrite {
         }
     }
 
+    /** Whether the rules of a table add anything to its writes. Otherwise they need no read. */
+    public static boolean isNeeded(SqlTable table) {
+        TableRules rules = table.rules();
+        return GatedTables.isStrict(table.definition())
+                || rules.needGuards()
+                || !rules.referrers().isEmpty()
+                || !rules.packed().isEmpty()
+                || !table.rowRules().generated().isEmpty();
+    }
+
     /** Whether a write fits its table. The store refuses any other one, whatever the row is. */
     public static boolean isValid(SqlTable table, WriteRequest write) {
         try {
@@ -112,8 +121,6 @@ public final class ClientWrite {
         Item given = after;
         if (given == null) {
             return;
-        } else if (isStrict) {
-            checkColumns(given, arguments);
         }
         Map<String, AttributeValue> row = completed(given);
         Set<String> names = new HashSet<>(row.keySet());
@@ -122,10 +129,15 @@ public final class ClientWrite {
         for (String name : names) {
             if (!table.definition().key().contains(name)) {
                 derived.put(name, row.get(name));
-            } else if (change().affects(TableKeys.placing(table))) {
+            } else if (before == null
+                    || TableKeys.placing(table).stream()
+                            .anyMatch(column -> !Objects.equals(before.get(column), row.get(column)))) {
                 throw StoreException.validation("One or more parameter values were invalid: The key attribute " + name
                         + " is made of "
-                        + String.join(", ", table.rules().packed().get(name).parts())
+                        + (Hidden.isName(name)
+                                ? String.join(
+                                        ", ", table.rules().packed().get(name).parts())
+                                : "other columns")
                         + ", and the item has other values in them. Use SQL to insert such a row or to change its key");
             } else {
                 row.put(name, given.get(name));
@@ -133,6 +145,14 @@ public final class ClientWrite {
         }
         after = Item.of(row);
         if (isStrict) {
+            Set<String> assigned = before != null && asked instanceof WriteRequest.UpdateItem update
+                    ? Watched.assigned(update.update())
+                    : null;
+            StoredColumns.check(
+                    table,
+                    after,
+                    column -> assigned == null || assigned.contains(column) || derived.containsKey(column),
+                    arguments);
             table.rowRules().check(after, arguments);
         }
     }
@@ -146,41 +166,17 @@ public final class ClientWrite {
                 throw failedExpression;
             }
             Map<String, AttributeValue> row = new HashMap<>(given.attributes());
+            rules.generated()
+                    .forEach((column, value) ->
+                            row.compute(column, (name, old) -> KeyParts.orNull(value, given, KeyPart.arguments())));
+            Item generated = Item.of(new HashMap<>(row));
             rules.packed()
                     .forEach((attribute, key) -> row.compute(
                             attribute,
-                            (name, old) -> Optional.ofNullable(key.stored(given))
+                            (name, old) -> Optional.ofNullable(key.stored(generated))
                                     .map(PackedBytes::of)
                                     .orElse(null)));
             return row;
-        }
-    }
-
-    /** SQL converts a value to the type of its column. The protocol stores it as it comes, so it has to have that type. */
-    private void checkColumns(Item row, Arguments arguments) {
-        ColumnRules rules = ColumnRules.of(table.definition());
-        Set<String> assigned = before != null && asked instanceof WriteRequest.UpdateItem update
-                ? Watched.assigned(update.update())
-                : null;
-        for (ColumnDefinition column : table.definition().columns()) {
-            if ((assigned == null || assigned.contains(column.name()))
-                    && !takes(rules.of(column.name()), row.get(column.name()), arguments)) {
-                throw StoreException.validation("The write does not fit the column \"" + column.name() + "\" "
-                        + column.typeName() + (rules.of(column.name()).isRequired() ? " NOT NULL" : "") + " of table \""
-                        + table.name() + "\", which has constraints = 'always'");
-            }
-        }
-    }
-
-    private static boolean takes(ColumnRule column, @Nullable AttributeValue value, Arguments arguments) {
-        if (!Truth.isKnown(value)) {
-            return !column.isRequired();
-        }
-        try {
-            return column.type() == SqlType.JSON
-                    || column.assign(value, arguments).type() == value.type();
-        } catch (QueryException unfit) {
-            return false;
         }
     }
 

@@ -56,7 +56,7 @@ public final class ClientWrites {
                 Isolation.READ_COMMITTED);
         this.items = transaction.execute("", false, TransactionOptions.DEFAULT, store -> transaction.current());
         this.enforcement = new Enforcement(
-                new Enforcement.Target(first, WritePlan.ConflictTarget.KEY, false),
+                new Enforcement.Target(first, WritePlan.ConflictTarget.KEY, false, false),
                 items,
                 new Relatives(tables),
                 defaults,

@@ -33,6 +33,7 @@ final class Enforcement {
     private final TimeSpellings spellings;
     private final Arguments arguments;
     private final boolean takesValuesAtOnce;
+    private final boolean checksColumns;
     private final Execution execution;
 
     Enforcement(
@@ -43,7 +44,7 @@ final class Enforcement {
             ReadContext context,
             long write) {
         this(
-                new Target(plan.table(), plan.conflictTarget(), plan.failsOnDuplicates()),
+                new Target(plan.table(), plan.conflictTarget(), plan.failsOnDuplicates(), Watched.checksColumns(plan)),
                 items,
                 relatives,
                 defaults,
@@ -51,8 +52,9 @@ final class Enforcement {
                 write);
     }
 
-    /** The table of {@link #writeEach}, and what a conflict with another row means. */
-    record Target(SqlTable table, WritePlan.ConflictTarget conflicts, boolean failsOnDuplicates) {}
+    /** The table of {@link #writeEach}, what a conflict with another row means, and whether updates need {@link StoredColumns}. */
+    record Target(
+            SqlTable table, WritePlan.ConflictTarget conflicts, boolean failsOnDuplicates, boolean checksColumns) {}
 
     Enforcement(
             Target written,
@@ -63,6 +65,7 @@ final class Enforcement {
             long write) {
         this.table = written.table();
         this.target = written.conflicts();
+        this.checksColumns = written.checksColumns();
         this.items = items;
         this.arguments = context.arguments();
         this.execution = context.execution();
@@ -137,10 +140,21 @@ final class Enforcement {
             }
         }
         WriteResponse response = rows.write(table, request);
+        if (checksColumns && request instanceof WriteRequest.UpdateItem update) {
+            checkColumns(update);
+        }
         if (hasTarget || takesValuesAtOnce) {
             followChanges();
         }
         return response;
+    }
+
+    private void checkColumns(WriteRequest.UpdateItem update) {
+        ItemId id = new ItemId(table.name(), update.key());
+        Item row = items.read(id);
+        if (row != null) {
+            StoredColumns.check(table, row, Watched.assigned(update.update())::contains, arguments);
+        }
     }
 
     /** Takes a change that the caller has evaluated, and has written to the transaction. */

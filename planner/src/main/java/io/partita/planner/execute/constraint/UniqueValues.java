@@ -107,7 +107,12 @@ final class UniqueValues {
                     .filter(unique -> change.affects(unique.parts().attributes()))
                     .forEach(unique -> {
                         claims(unique, change.before()).forEach(former::add);
-                        claims(unique, change.after()).forEach(claims::add);
+                        ItemId guard = unique.place(change.after());
+                        if (guard != null) {
+                            claims.add(new WantedValue(unique, change.after(), guard));
+                        } else if (change.after() != null && isStrict.test(change.table())) {
+                            unique.parts().requireValues(change.after());
+                        }
                     });
         }
         fetch(Stream.concat(former.stream(), claims.stream()).toList());

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.constraint;
 
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
@@ -95,6 +96,7 @@ final class Watched {
         }
         Set<String> assigned = write.assigned();
         boolean isAssigned = movesRows(write)
+                || checksColumns(write)
                 || (!assigned.isEmpty() && !beside(table, assigned).isEmpty());
         if (write.inserts()) {
             return isAssigned || table.rules().needGuards();
@@ -127,6 +129,18 @@ final class Watched {
     /** Whether a new key has to be looked for in other spellings. PartiQL has no rules of columns, and compares text. */
     static boolean comparesTimes(WritePlan write) {
         return MixedTimes.areInKeyOf(write.table()) && !(write instanceof WritePlan.Put put && put.columns() == null);
+    }
+
+    /** Whether an update assigns values as they come, as PartiQL does, although its table has {@code constraints = 'always'}. */
+    static boolean checksColumns(WritePlan write) {
+        if (!GatedTables.isStrict(write.table().definition())) {
+            return false;
+        }
+        List<WritePlan.Assignment> assignments = write instanceof WritePlan.Update one
+                ? one.assignments()
+                : write instanceof WritePlan.UpdateEach each ? each.assignments() : List.of();
+        return assignments.stream()
+                .anyMatch(assignment -> !(assignment instanceof WritePlan.SetTo set) || set.column() == null);
     }
 
     static boolean movesRows(WritePlan write) {

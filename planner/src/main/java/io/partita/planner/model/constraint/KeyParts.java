@@ -57,7 +57,19 @@ public record KeyParts(List<KeyPart> parts, @Nullable Scalar condition, boolean 
         return values;
     }
 
-    private static @Nullable AttributeValue orNull(Scalar expression, Item row, Arguments arguments) {
+    /**
+     * Refuses a row for which an expression fails.
+     *
+     * @throws QueryException the failure of that expression
+     */
+    public void requireValues(Item row) {
+        if (covers(row)) {
+            List<@Nullable AttributeValue> unused = KeyPart.values(parts, row);
+        }
+    }
+
+    /** The value of an expression, or null if it is NULL or fails. */
+    public static @Nullable AttributeValue orNull(Scalar expression, Item row, Arguments arguments) {
         try {
             AttributeValue value = expression.evaluate(row, arguments);
             return Truth.isKnown(value) ? value : null;

@@ -64,7 +64,9 @@ public final class GuardOwners {
             if (known.size() >= MOST_KNOWN) {
                 known.clear();
             }
-            if (!owners.isEmpty()) {
+            if (owners.isEmpty()) {
+                known.remove(guards);
+            } else {
                 known.put(guards, owners);
             }
         }
@@ -72,7 +74,7 @@ public final class GuardOwners {
     }
 
     private boolean isCurrent(TableDefinition owner) {
-        TableDefinition now = store.knownDefinition(owner.name());
+        TableDefinition now = GatedTables.find(store, owner.name());
         return now != null && now.rules().equals(owner.rules());
     }
 
@@ -82,22 +84,29 @@ public final class GuardOwners {
             return List.of();
         }
         AttributeValue shown = AttributeValue.of(name.group(2));
-        List<TableDefinition> naming = naming(shown)
-                .filter(table -> GatedTables.prefix(table).equals(name.group(1)))
-                .toList();
-        if (naming.size() < 2) {
-            return naming;
+        Predicate<TableDefinition> hasPrefix =
+                table -> GatedTables.prefix(table).equals(name.group(1));
+        TableDefinition namesake =
+                store.capabilities().asynchronous() ? null : GatedTables.find(store, namesake(guards));
+        if (namesake != null && hasPrefix.test(namesake) && holds(namesake, shown)) {
+            // A cache node would have to ask its endpoint for every table.
+            return List.of(namesake);
         }
-        // A restored copy names the guards of its source until it has built its own.
-        return naming.stream()
-                .filter(table -> shown.equals(table.rules().get(GUARDS))
-                        && AttributeValue.of(store.describeTable(table.name())
-                                        .created()
-                                        .toEpochMilli())
-                                .equals(table.rules().get(OWNER)))
-                .findFirst()
-                .map(List::of)
-                .orElse(naming);
+        List<TableDefinition> naming = naming(shown).filter(hasPrefix).toList();
+        return naming.size() < 2
+                ? naming
+                : naming.stream()
+                        .filter(table -> holds(table, shown))
+                        .findFirst()
+                        .map(List::of)
+                        .orElse(naming);
+    }
+
+    /** A restored copy names the guards of its source until it has built its own, but does not hold them. */
+    private boolean holds(TableDefinition table, AttributeValue guards) {
+        return guards.equals(table.rules().get(GUARDS))
+                && AttributeValue.of(store.describeTable(table.name()).created().toEpochMilli())
+                        .equals(table.rules().get(OWNER));
     }
 
     private Stream<TableDefinition> naming(AttributeValue guards) {

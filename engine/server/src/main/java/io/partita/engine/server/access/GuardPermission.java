@@ -125,15 +125,16 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
         }
         // A transaction on a related table reads these guards, and removes stamps.
         boolean takesPart = Stream.concat(WRITES.stream(), Stream.of(CONDITION_CHECK_ITEM))
-                .anyMatch(action -> own.grant(asDriver(action, table, null)) != Grant.NO_ITEMS);
-        if (!takesPart
-                || (writes && access.items() != null && access.values(ConditionKey.ENCLOSING_OPERATION) == null)) {
+                .anyMatch(action -> grant(action, table) != Grant.NO_ITEMS);
+        if (!takesPart || (writes && access.values(ConditionKey.ENCLOSING_OPERATION) == null)) {
             return false;
         } else if (isFree(GET_ITEM, table) && (!writes || WRITES.stream().anyMatch(write -> isFree(write, table)))) {
             return true;
         }
         Collection<Map<String, AttributeValue>> keys = access.items();
-        if (keys == null) {
+        // Even a refusal shows that a value is taken, which a user who may not see the column learns only by an insert.
+        if (keys == null
+                || (grant(GET_ITEM, table) == Grant.SOME_ATTRIBUTES && grant(PUT_ITEM, table) == Grant.NO_ITEMS)) {
             return false;
         }
         keys.forEach(key -> checkRows(guards, key, table, writes));
@@ -185,7 +186,11 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     }
 
     private boolean isFree(Action action, String table) {
-        return own.grant(asDriver(action, table, null)) == Grant.ALL_ITEMS;
+        return grant(action, table) == Grant.ALL_ITEMS;
+    }
+
+    private Grant grant(Action action, String table) {
+        return own.grant(asDriver(action, table, null));
     }
 
     private static ServiceException denied(Action action, String resource) {
@@ -193,6 +198,11 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
                 ErrorType.ACCESS_DENIED,
                 "The user is not authorized to perform: " + action + " on resource: " + resource
                         + " because the rights on guards follow from those on their table");
+    }
+
+    @Override
+    public boolean denies(Access access) {
+        return own.denies(access);
     }
 
     /** Under another name, the guards would be an ordinary table. */

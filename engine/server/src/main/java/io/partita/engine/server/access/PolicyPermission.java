@@ -20,12 +20,6 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
     }
 
     @Override
-    public boolean isSilentOn(Access access) {
-        Decision decision = permissions.decide(new AccessFromAddress(access, peer));
-        return decision != Decision.ALLOWED && decision != Decision.DENIED;
-    }
-
-    @Override
     public void checkRenaming(String oldResource, String newResource) {
         permissions.checkRenaming(oldResource, newResource);
     }

@@ -36,12 +36,14 @@ public final class ResourceAuthentication implements Authentication {
     private final ItemStore store;
     private final Resources resources;
     private final GuardOwners owners;
+    private final boolean isEngine;
     private final Permissions anonymous;
     private final Map<String, Policy> parsed = new ConcurrentHashMap<>();
 
     public ResourceAuthentication(Authentication users, ItemStore store, Resources resources) {
         this.users = users;
         this.store = store;
+        this.isEngine = store.capabilities().asynchronous();
         this.owners = new GuardOwners(store);
         this.resources = resources;
         this.anonymous = Permissions.of(
@@ -61,9 +63,10 @@ public final class ResourceAuthentication implements Authentication {
     }
 
     private Caller underPolicies(Caller caller, HttpCall call) {
-        return new Caller(
-                caller.name(),
-                new GuardPermission(new UnderPolicies(caller.permission(), call), store, owners, resources));
+        Permission own = new UnderPolicies(caller.permission(), call);
+        // A cache node without users leaves all rights to its endpoint.
+        boolean derivesRights = isEngine || caller.permission() instanceof PolicyPermission;
+        return new Caller(caller.name(), derivesRights ? new GuardPermission(own, store, owners, resources) : own);
     }
 
     /** The policy of a table is also that of its indexes. Backups and exports have none. */
@@ -122,11 +125,6 @@ public final class ResourceAuthentication implements Authentication {
         public void check(Access access) {
             boolean isExempt = access.action() == Action.DELETE_RESOURCE_POLICY && isRoot();
             under(isExempt ? null : policyOf(access.resource())).check(access);
-        }
-
-        @Override
-        public boolean isSilentOn(Access access) {
-            return under(policyOf(access.resource())).isSilentOn(access);
         }
 
         @Override

@@ -78,7 +78,7 @@ public interface Permission {
 
     /** Whether no policy allows an access and none denies it. */
     default boolean isSilentOn(Access access) {
-        return false;
+        return !denies(access) && !allows(access);
     }
 
     /** Whether a statement denies an access explicitly. */

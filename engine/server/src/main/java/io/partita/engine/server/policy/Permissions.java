@@ -94,10 +94,9 @@ public final class Permissions {
     /** For which items an access is allowed that names no keys and attributes. */
     public Grant grant(Access access) {
         Ruling ruling = ruling(access.action(), access.resource());
-        if (ruling.limitsItems()) {
-            return ruling.otherwise() == Decision.ALLOWED || !ruling.allowing().isEmpty()
-                    ? Grant.SOME_ITEMS
-                    : Grant.NO_ITEMS;
+        if (ruling.limitsItems()
+                && (ruling.otherwise() == Decision.ALLOWED || !ruling.allowing().isEmpty())) {
+            return ruling.asks(key -> key == ConditionKey.SELECT) ? Grant.SOME_ATTRIBUTES : Grant.SOME_ITEMS;
         }
         return decide(access) == Decision.ALLOWED ? Grant.ALL_ITEMS : Grant.NO_ITEMS;
     }

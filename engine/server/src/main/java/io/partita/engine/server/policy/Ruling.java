@@ -2,6 +2,7 @@ package io.partita.engine.server.policy;
 
 import io.partita.engine.server.policy.PolicyStatement.BoundStatement;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -53,9 +54,13 @@ record Ruling(Decision otherwise, List<BoundStatement> denying, List<BoundStatem
 
     /** Whether a condition makes it depend on the keys or the attributes that a request reads. */
     boolean limitsItems() {
+        return asks(key -> key.hasSeveralValues() || key == ConditionKey.SELECT);
+    }
+
+    boolean asks(Predicate<ConditionKey> keys) {
         return Stream.concat(denying.stream(), allowing.stream())
                 .flatMap(statement -> statement.conditions().stream())
-                .anyMatch(condition -> condition.key().hasSeveralValues() || condition.key() == ConditionKey.SELECT);
+                .anyMatch(condition -> keys.test(condition.key()));
     }
 
     /** Whether it is certain that the other ruling allows every access that this one allows. */

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.partiql.driver;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
@@ -21,6 +22,7 @@ import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.WritePredicate;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -128,7 +130,7 @@ public final class PartiqlPlanner {
         return BoundStatement.of(new WritePlan.Put(
                 table,
                 List.of(item),
-                null,
+                GatedTables.isStrict(table.definition()) ? ColumnRules.ofCopies(table.definition()) : null,
                 RowDefaults.NONE,
                 WritePlan.Conflict.FAIL,
                 WritePlan.ConflictTarget.KEY,

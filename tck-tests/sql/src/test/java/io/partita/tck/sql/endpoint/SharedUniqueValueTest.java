@@ -1,6 +1,7 @@
 package io.partita.tck.sql.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -50,6 +51,13 @@ final class SharedUniqueValueTest extends DoctoredDatabase {
         assertThat(state(() -> run(connection, THIRD))).isEqualTo("23505");
         run(connection, "DELETE FROM users WHERE id = 1");
         run(connection, THIRD);
+    }
+
+    @Test
+    void amazonHasNoGateThatCouldRefuseSuchARow() throws SQLException {
+        Connection amazon = amazon(endpoint::forward);
+        assertThatThrownBy(() -> run(amazon, "CREATE TABLE members (id INT PRIMARY KEY) WITH (constraints = 'always')"))
+                .hasMessageContaining("constraints = 'always' needs Partita's engine");
     }
 
     @Test

@@ -9,9 +9,14 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.tck.sql.golden.ClusterHome;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -205,6 +210,10 @@ class GateTest {
                         "{'TransactItems':[{'Put':" + putOf("pets", "id=2 boss=2 age=1") + "},{'Put':"
                                 + putOf("owners", "id=2") + "}]}"))
                 .isEqualTo(DONE);
+        try (Clients partiql = new Clients(Clients.url(server) + "?dialect=partiql")) {
+            assertThat(partiql.sql("INSERT INTO pets VALUE {'id': 3}")).startsWith("!23502");
+            assertThat(partiql.sql("UPDATE pets REMOVE age WHERE id = 1")).startsWith("!23502");
+        }
         assertThat(clients.sql("CHECK TABLE owners") + clients.sql("CHECK TABLE pets"))
                 .isEmpty();
 
@@ -223,6 +232,24 @@ class GateTest {
                 .isEqualTo(DONE);
         assertThat(clients.sql("SELECT * FROM pets")).isEqualTo("1|null|5");
         assertThat(guards()).isZero();
+    }
+
+    @Test
+    void enumsGeneratedColumnsAndDeferredKeysAreKept() {
+        clients.run(
+                "CREATE TYPE mood AS ENUM ('sad', 'glad')",
+                "CREATE TABLE items (id INT PRIMARY KEY, m mood, n INT, part INT GENERATED ALWAYS AS (12 / n) STORED NOT NULL UNIQUE, boss INT REFERENCES items DEFERRABLE INITIALLY DEFERRED)"
+                        + ALWAYS);
+        assertThat(List.of(clients.put("items", "id=1 m=sad n=2"), clients.update("items", 1, "ADD n :v", ":v=1")))
+                .containsOnly(DONE);
+        assertThat(clients.sql("SELECT id FROM items WHERE part = 4")).isEqualTo("1");
+        for (String row : List.of("id=2 n=3", "id=2 n=0", "id=2 n=1 m=odd", "id=2 n=1 boss=9")) {
+            assertThat(clients.put("items", row)).as(row).contains("ValidationException");
+        }
+
+        clients.run("ALTER TABLE items SET (constraints = 'sql')");
+        assertThat(clients.update("items", 1, "SET n = :v", ":v=0")).isEqualTo(DONE);
+        assertThat(clients.sql("SELECT id FROM items WHERE part = 4")).isEmpty();
     }
 
     @Test
@@ -294,6 +321,35 @@ class GateTest {
         Clients.eventually(() -> assertThat(clients.put("saved", "id=2 mail=a")).contains("23505"));
         assertThat(List.of(clients.put("saved", "id=2 mail=b"), clients.put("users", "id=3 mail=b")))
                 .containsOnly(DONE);
+    }
+
+    /** Leaves the change of a client that has died before its first step. */
+    private void abandon(List<String> removed, List<String> discarded) {
+        TableDescription table = store.describeTable("items");
+        TableSchema schema = table.definition().schema();
+        PendingChange change = new PendingChange(
+                "gone", PendingChange.RELEASED, PendingChange.Steps.undoing(removed, true, discarded, schema));
+        store.updateTable(new TableUpdate.Alter(
+                "items",
+                "items",
+                TableRules.of(schema).withChange(change).in(schema),
+                null,
+                table.schemaStatus().version()));
+    }
+
+    @Test
+    void anAbandonedChangeIsFinishedOnlyWithinItsTable() {
+        clients.run(
+                "CREATE TABLE items (id INT PRIMARY KEY, m INT UNIQUE, n INT)",
+                "INSERT INTO items VALUES (1, 1, 1)",
+                "CREATE TABLE others AS SELECT * FROM items");
+        abandon(List.of("n"), List.of());
+        assertThat(clients.put("items", "id=2 m=2 n=2")).isEqualTo(DONE);
+        assertThat(clients.sql("SELECT n FROM items ORDER BY id")).isEqualTo("null 2");
+
+        abandon(List.of(), List.of("others"));
+        assertThat(clients.put("items", "id=3")).contains("run CHECK TABLE");
+        assertThat(store.listTables()).contains("others");
     }
 
     @Test

@@ -201,6 +201,22 @@ class GuardPoliciesTest {
     }
 
     @Test
+    void aUserOfSomeAttributesCannotProbeForValues() throws IOException {
+        start(
+                "driver",
+                WILDCARD,
+                DESCRIBE,
+                allow(
+                        "'dynamodb:GetItem','dynamodb:UpdateItem'",
+                        "staff",
+                        ",'Condition':{'ForAllValues:StringEquals':{'dynamodb:Attributes':['who','id']},'StringEqualsIfExists':{'dynamodb:Select':'SPECIFIC_ATTRIBUTES'}}"));
+        String probe = "SELECT *" + guard();
+        String ofTaken = ann.sql(probe);
+        admin.run("DELETE FROM staff");
+        assertThat(ann.sql(probe)).startsWith("!28000").isEqualTo(ofTaken);
+    }
+
+    @Test
     void noSchemaTakesTheGuardsOfAnotherTable() throws IOException {
         start("driver", WILDCARD);
         TableDefinition staff = store.definition("staff");
