@@ -101,6 +101,8 @@ final class SessionTransactions {
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             return new Outcome.Done();
+        } else if (plan instanceof Plan.WithoutEffect) {
+            return query.execute(parameters, execution);
         } else if (isDefinition(plan)) {
             commitBefore(execution);
             return session.execute(query, parameters, execution);

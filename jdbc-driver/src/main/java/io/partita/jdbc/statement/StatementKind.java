@@ -39,7 +39,10 @@ public enum StatementKind {
                 || plan instanceof Plan.CheckingTable
                 || plan instanceof Plan.Locking) {
             return RETURNING;
-        } else if (plan instanceof Plan.Transacting || plan instanceof Plan.SettingTimeZone) {
+        } else if (plan instanceof Plan.Transacting
+                || plan instanceof Plan.SettingTimeZone
+                || plan instanceof Plan.SettingConstraints
+                || plan instanceof Plan.WithoutEffect) {
             return TRANSACTING;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;

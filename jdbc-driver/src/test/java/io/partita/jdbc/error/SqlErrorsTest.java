@@ -90,6 +90,7 @@ class SqlErrorsTest {
             case INVALID_VALUE,
                     SEQUENCE_EXHAUSTED,
                     INVALID_TEXT,
+                    INVALID_LABEL,
                     NUMBER_OUT_OF_RANGE,
                     DIVISION_BY_ZERO,
                     VALUE_TOO_LARGE -> SQLDataException.class;
@@ -112,6 +113,7 @@ class SqlErrorsTest {
                     LOCK_NOT_AVAILABLE,
                     NOTHING_DRAWN,
                     DEPENDENT_OBJECTS,
+                    NOT_SUPPORTED,
                     CANCELLED -> SQLNonTransientException.class;
             default -> SQLSyntaxErrorException.class;
         };

@@ -113,7 +113,14 @@ final class ExpectationNames {
     }
 
     private void name(boolean afterExpression) {
-        if (rest.contains(PartitaLexer.QUOTED_NAME)) {
+        boolean isType = !rest.contains(PartitaLexer.ALTER)
+                && !rest.contains(PartitaLexer.AS)
+                && rest.contains(PartitaLexer.TEXT);
+        if (rest.contains(PartitaLexer.QUOTED_NAME) && !isType) {
+            if (rest.contains(PartitaLexer.FOREIGN) && !afterExpression) {
+                // Among columns, LIKE is rarely what was meant.
+                rest.remove(PartitaLexer.LIKE);
+            }
             if (rest.contains(PartitaLexer.ALTER)) {
                 remove(CLAUSE_WORD);
             }

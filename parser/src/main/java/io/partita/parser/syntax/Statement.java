@@ -521,7 +521,12 @@ public sealed interface Statement extends Node {
     record CheckTable(Identifier table, Position position) implements Statement {}
 
     /** A statement of a dump that has nothing to act on, such as {@code SET client_encoding}, as it was written. */
-    record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {}
+    record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {
+        /** Whether it concerns the session. All others stand for definitions. */
+        public boolean isSetting() {
+            return text.matches("(?is)(SET|RESET|SELECT)\\b.*");
+        }
+    }
 
     /**
      * CREATE VIEW.

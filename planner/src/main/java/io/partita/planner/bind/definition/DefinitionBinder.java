@@ -75,7 +75,7 @@ public final class DefinitionBinder {
                     .ifPresentOrElse(
                             reason -> binding.warnWithoutEffect(foreign.text(), reason),
                             () -> binding.warnWithoutEffect(foreign.text()));
-            return new Plan.WithoutEffect();
+            return foreign.isSetting() ? new Plan.WithoutEffect() : new Plan.InOrder(List.of());
         } else if (statement instanceof Statement.OfTypes ofTypes) {
             return new UserTypeBinder(binding).bind(ofTypes);
         } else if (statement instanceof Statement.SetConstraints set) {

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.TableTraits;
@@ -63,12 +64,30 @@ final class DraftResult {
         markInstants();
         new GeneratedColumns(draft).check(position);
         checkTypedRules();
+        refuseIntervalKeys();
         for (Referrers.Found found : referrers) {
             ColumnScope child = found.child() == null
                     ? draft.scope()
                     : new ColumnScope(found.child().name(), found.child().columns());
             ConstraintAlterations.checkTypes(
                     found.key().to(draft.name, found.referenced()), child, draft.scope(), position);
+        }
+    }
+
+    /** Keys compare text, in which {@code 2 days} and {@code 48:00:00} differ. */
+    private void refuseIntervalKeys() {
+        for (Slot slot : draft.columns) {
+            if (TypeNames.find(slot.definition.typeName()) == SqlType.INTERVAL
+                    && (draft.key.contains(slot.name())
+                            || draft.constraints.stream()
+                                    .anyMatch(each -> each instanceof TableConstraint.Unique unique
+                                            && unique.parts().contains(RuleText.ofName(slot.name()))))) {
+                throw BindingRefusals.unsupported(
+                        "the INTERVAL column " + slot.name()
+                                + " is not supported in a primary or unique key; use a unique index on EXTRACT(EPOCH FROM "
+                                + slot.name() + ")",
+                        position);
+            }
         }
     }
 

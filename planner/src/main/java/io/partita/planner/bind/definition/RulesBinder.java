@@ -18,6 +18,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
@@ -77,6 +78,13 @@ public final class RulesBinder {
             }
         }
         rules.declarations().domainChecks().forEach((name, text) -> checks.put(name, binder.condition(text)));
+        // A write of one element passes no rule of the column. The cast fails with its own error.
+        table.columns().stream()
+                .filter(column -> column.enumType() != null && column.type() == SqlType.LIST)
+                .forEach(column -> checks.put(
+                        column.name() + "[]",
+                        EnumFunction.Kind.CAST.of(
+                                new Scalar.Attribute(Path.of(column.name())), column.enumType(), SqlType.LIST)));
         Map<String, Scalar> generated = new TreeMap<>();
         rules.declarations()
                 .generated()

@@ -398,6 +398,13 @@ public final class ExpressionBinder {
     }
 
     private Scalar cast(Expression.Cast cast) {
+        ResolvedType type = ResolvedType.of(cast.type(), binding);
+        Scalar converted =
+                castToBuiltIn(new Expression.Cast(cast.operand(), type.builtIn(), cast.lenient(), cast.position()));
+        return type.user() == null ? converted : UserTypeCasts.bind(cast, type.user(), converted, this);
+    }
+
+    private Scalar castToBuiltIn(Expression.Cast cast) {
         SqlType type = TypeNames.ofCast(cast.type().name());
         if (type == null) {
             throw BindingRefusals.invalid(

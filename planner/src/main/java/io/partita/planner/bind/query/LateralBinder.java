@@ -24,6 +24,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -172,7 +173,7 @@ final class LateralBinder {
         scope.add(new FromSource.OfColumns(
                 name,
                 List.of(
-                        column(name.text(), SqlType.ANY),
+                        column(name.text(), SqlType.ANY).withForm(formOfElements(collection)),
                         column(unnested.at().map(Identifier::text).orElse(""), SqlType.ANY)),
                 unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
                 null));
@@ -188,6 +189,10 @@ final class LateralBinder {
                 .text();
     }
 
+    private ValueForm formOfElements(Scalar collection) {
+        return expressions.types().forms().of(collection).nested();
+    }
+
     private static ColumnDescription column(String label, SqlType type) {
         return new ColumnDescription(label, type, null, null);
     }
@@ -200,8 +205,8 @@ final class LateralBinder {
 
     Supplier<BoundRelation> function(TableFunction function, Supplier<BoundRelation> left, boolean isOuter) {
         ElementSource source = elements(function.call());
-        List<ColumnDescription> columns =
-                new ArrayList<>(List.of(column(name(function).text(), source.type())));
+        List<ColumnDescription> columns = new ArrayList<>(
+                List.of(column(name(function).text(), source.type()).withForm(formOfElements(source.collection()))));
         List<Scalar> outputs = new ArrayList<>(List.of(BoundRelation.Unnested.ELEMENT));
         if (function.ordinality()) {
             columns.add(column("ordinality", SqlType.BIGINT));
@@ -230,7 +235,10 @@ final class LateralBinder {
         }
         ElementSource source = elements(calls.get(0));
         FromSource hidden = new FromSource.OfColumns(
-                unnamed(calls.get(0).position()), List.of(column("", source.type())), List.of(), null);
+                unnamed(calls.get(0).position()),
+                List.of(column("", source.type()).withForm(formOfElements(source.collection()))),
+                List.of(),
+                null);
         scope.add(hidden);
         scope.makesRows(calls.get(0), hidden);
         return () -> new BoundRelation.Unnested(

@@ -333,7 +333,7 @@ public sealed interface Plan {
         }
     }
 
-    /** A statement of another database that only warns. Unlike a definition, it leaves the transaction open. */
+    /** A setting of another database, which only warns. Unlike a definition, it leaves the transaction open. */
     record WithoutEffect() implements Plan {}
 
     /** What a statement does to the transaction of its session. */
