@@ -25,21 +25,26 @@ public final class StatementParser {
      * @throws SyntaxException if the text is not a statement, too long or nested too deeply
      */
     public static Statement parse(String text) {
-        return parse(text, true);
+        return parse(text, true, false);
+    }
+
+    /** Parses as {@link #parse} does, and puts unquoted names in lower case. Paths keep their case, since they may lead into documents. */
+    public static Statement parseFolded(String text) {
+        return parse(text, true, true);
     }
 
     /** Parses as {@link #parse} does, but without the quotes and the schema of other databases: {@code "public"."i"} is an index. */
     public static Statement parsePartiql(String text) {
-        return parse(text, false);
+        return parse(text, false, false);
     }
 
-    private static Statement parse(String text, boolean isSql) {
+    private static Statement parse(String text, boolean isSql, boolean foldsNames) {
         if (text.length() > MAX_LENGTH) {
             throw new SyntaxException(
                     "the statement has " + text.length() + " characters; it may have " + MAX_LENGTH, Position.NONE);
         }
         try {
-            return StatementReader.read(text, MAX_DEPTH, isSql);
+            return StatementReader.read(text, MAX_DEPTH, isSql, foldsNames);
         } catch (SyntaxFailure e) {
             throw new SyntaxException(e.getMessage(), e.position(), e.isUnsupported());
         }

@@ -31,8 +31,12 @@ public final class KeyListings {
     private final SqlCatalog catalog;
     private final Function<@Nullable String, Optional<SqlTable>> tables;
 
-    KeyListings(SqlCatalog catalog, Function<@Nullable String, Optional<SqlTable>> tables) {
+    /** Whether a primary key without a name of its own is called as in SQL, {@code t_pkey}. */
+    private final boolean namesAllKeys;
+
+    KeyListings(SqlCatalog catalog, Function<@Nullable String, Optional<SqlTable>> tables, boolean namesAllKeys) {
         this.catalog = catalog;
+        this.namesAllKeys = namesAllKeys;
         this.tables = tables;
     }
 
@@ -48,8 +52,8 @@ public final class KeyListings {
         return Listing.of(ListingColumns.PRIMARY_KEYS, rows);
     }
 
-    private static String keyName(SqlTable table) {
-        return table.definition().tags().containsKey(TableTraits.KEY_NAME_TAG)
+    private String keyName(SqlTable table) {
+        return namesAllKeys || table.definition().tags().containsKey(TableTraits.KEY_NAME_TAG)
                 ? TableKeys.keyName(table.definition())
                 : TableKeys.UNNAMED_KEY;
     }
@@ -193,7 +197,7 @@ public final class KeyListings {
     }
 
     /** The name of the primary key or unique constraint that a foreign key refers to. */
-    private static String targetName(SqlTable parent, ForeignKey key) {
+    private String targetName(SqlTable parent, ForeignKey key) {
         Set<String> referenced = key.referenced().stream().map(RuleText::ofName).collect(Collectors.toSet());
         return parent.rules().all(Unique.class).stream()
                 .filter(unique -> referenced.equals(Set.copyOf(unique.parts()))

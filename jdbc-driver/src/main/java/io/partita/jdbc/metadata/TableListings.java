@@ -245,7 +245,7 @@ public final class TableListings {
 
     /** Primary keys, indexes and foreign keys. */
     public KeyListings keys() {
-        return new KeyListings(catalog, this::find);
+        return new KeyListings(catalog, this::find, product.foldsNames());
     }
 
     /** A user who may not list tables still finds a table by its name. */

@@ -32,6 +32,8 @@ public final class TypeListing {
             SqlType type = Objects.requireNonNull(TypeNames.find(name));
             rows.add(row(type, JdbcType.of(type, mapping, DeclaredType.of(name), false)));
         }
+        // The dialect postgresql calls STRING text, and so would lack this one.
+        rows.add(row(SqlType.STRING, JdbcType.of(SqlType.STRING, mapping, DeclaredType.of("VARCHAR"), false)));
         // A dialect may have one name for several types.
         Set<Object> names = new HashSet<>();
         rows.removeIf(row -> !names.add(row[0]));

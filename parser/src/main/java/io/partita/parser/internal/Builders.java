@@ -19,8 +19,8 @@ final class Builders {
     private final NumberingBuilder numberings;
     private final StatementBuilder statements;
 
-    Builders(Source source, TokenList tokens) {
-        names = new NameBuilder(source);
+    Builders(Source source, TokenList tokens, boolean foldsNames) {
+        names = new NameBuilder(source, foldsNames);
         literals = new LiteralBuilder(source, tokens, this);
         expressions = new ExpressionBuilder(source, this);
         predicates = new PredicateBuilder(source, this);

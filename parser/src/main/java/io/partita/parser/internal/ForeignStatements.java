@@ -79,7 +79,9 @@ final class ForeignStatements {
             written.append(tokens.type(at) == PartitaLexer.QUOTED_NAME ? word.replace(' ', '_') : word)
                     .append(' ');
         }
-        Statement setting = TimeZoneSetting.recognize(source, tokens, written.toString(), end);
+        Statement setting = first == PartitaLexer.SHOW
+                ? ShownSettings.recognize(source, tokens, written.toString(), end)
+                : TimeZoneSetting.recognize(source, tokens, written.toString(), end);
         if (setting != null) {
             return setting;
         }

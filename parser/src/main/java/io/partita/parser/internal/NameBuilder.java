@@ -20,9 +20,11 @@ final class NameBuilder {
     private static final String SCHEMA = "public.";
 
     private final Source source;
+    private final boolean foldsNames;
 
-    NameBuilder(Source source) {
+    NameBuilder(Source source, boolean foldsNames) {
         this.source = source;
+        this.foldsNames = foldsNames;
     }
 
     /** The name that a rule of one token has matched. */
@@ -31,6 +33,10 @@ final class NameBuilder {
     }
 
     Identifier name(Token token) {
+        return foldsNames ? asWritten(token).folded() : asWritten(token);
+    }
+
+    private Identifier asWritten(Token token) {
         String text = source.text(token);
         boolean quoted = token.getType() == PartitaParser.QUOTED_NAME;
         if (quoted) {
@@ -62,7 +68,7 @@ final class NameBuilder {
 
     PathExpression path(PartitaParser.PathContext context) {
         return new PathExpression(
-                name(context.start), steps(context, 1, context.getChildCount()), source.position(context));
+                asWritten(context.start), steps(context, 1, context.getChildCount()), source.position(context));
     }
 
     /** The steps of a path, which are a context's children from an index up to another. */
@@ -82,7 +88,7 @@ final class NameBuilder {
         Token token = ((TerminalNode) context.getChild(1)).getSymbol();
         Position position = source.position(context);
         if (context.start.getType() == PartitaParser.DOT) {
-            return new NameStep(name(token), position);
+            return new NameStep(asWritten(token), position);
         }
         return entry(token, position);
     }

@@ -11,9 +11,10 @@ public final class StatementReader {
      *
      * @param maximumDepth how deep brackets and CASE may be nested; the parser's recursion depends on nothing else
      * @param isSql whether the spellings of other databases apply, some of which mean something else in PartiQL
+     * @param foldsNames whether unquoted names outside of paths are put in lower case
      * @throws SyntaxFailure if the text is not a statement
      */
-    public static Statement read(String text, int maximumDepth, boolean isSql) {
+    public static Statement read(String text, int maximumDepth, boolean isSql, boolean foldsNames) {
         Source source = new Source(text);
         TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source, false);
         Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
@@ -21,6 +22,6 @@ public final class StatementReader {
             return foreign;
         }
         new TokenScan(source, tokens, maximumDepth).run();
-        return new Builders(source, tokens).statements().text(Grammar.parse(source, tokens));
+        return new Builders(source, tokens, foldsNames).statements().text(Grammar.parse(source, tokens));
     }
 }

@@ -1,11 +1,6 @@
 package io.partita.parser.internal;
 
-import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
-import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -13,15 +8,13 @@ import java.util.regex.Pattern;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 
-/** Reads SET TIME ZONE and SHOW TIME ZONE, in the spellings of the standard, of PostgreSQL and of MySQL. */
+/** Reads SET TIME ZONE, in the spellings of the standard, of PostgreSQL and of MySQL. */
 final class TimeZoneSetting {
     private static final Pattern BEGINNING =
             Pattern.compile("(RE)?SET( SESSION| LOCAL)? TIME[ _]?ZONE ", Pattern.CASE_INSENSITIVE);
     private static final Pattern ZONE = Pattern.compile(
             "(?:= |TO )?(?:DEFAULT|LOCAL|(?<sign>[-+] )?(?<hours>\\d+)|(?<quote>['\"]?)(?<name>[\\w/:+-]+)\\k<quote>) ",
             Pattern.CASE_INSENSITIVE);
-
-    private static final Pattern SHOW = Pattern.compile("SHOW TIME[ _]?ZONE ", Pattern.CASE_INSENSITIVE);
 
     private TimeZoneSetting() {}
 
@@ -33,9 +26,7 @@ final class TimeZoneSetting {
      * @throws SyntaxFailure if it is malformed
      */
     static @Nullable Statement recognize(Source source, TokenList tokens, String words, int end) {
-        if (SHOW.matcher(words).matches() && tokens.type(end + 1) == Token.EOF) {
-            return show(source.position(tokens.get(0), tokens.get(end - 1)));
-        }
+
         Matcher beginning = BEGINNING.matcher(words);
         if (!beginning.lookingAt()) {
             return null;
@@ -54,25 +45,5 @@ final class TimeZoneSetting {
                 : Objects.requireNonNullElse(zone.group("sign"), "+").strip() + zone.group("hours");
         return new Statement.SetTimeZone(
                 Optional.ofNullable(name), source.position(tokens.get(0), tokens.get(end - 1)));
-    }
-
-    /** A query of the zone, under the label that PostgreSQL gives it. */
-    private static Statement show(Position position) {
-        Expression zone =
-                Expression.FunctionCall.of(new Identifier("CURRENT_TIMEZONE", false, position), List.of(), position);
-        Query.Output output = new Query.Output(zone, Optional.of(new Identifier("TimeZone", true, position)), position);
-        return new Statement.QueryStatement(
-                Query.of(new Query.Select(
-                        List.of(),
-                        false,
-                        List.of(output),
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        List.of(),
-                        Optional.empty(),
-                        List.of(),
-                        position)),
-                position);
     }
 }

@@ -43,7 +43,10 @@ final class Compilation {
         this.text = text;
         this.catalog = catalog;
         this.options = options;
-        this.statement = parse(text, options.dialect());
+        Statement written = parse(text, options.dialect());
+        this.statement = options.dialect().has(Meaning.POSTGRESQL_NAMES) && SqlDefinitions.include(written, catalog)
+                ? StatementParser.parseFolded(text)
+                : written;
     }
 
     private static Statement parse(String text, SessionOptions.Dialect dialect) {

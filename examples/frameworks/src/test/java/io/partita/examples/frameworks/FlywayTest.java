@@ -18,6 +18,7 @@ import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.internal.database.DatabaseTypeRegister;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** The commands of Flyway. The build runs this class with two versions of it. */
 class FlywayTest extends SharedDatabase {
@@ -91,6 +92,20 @@ class FlywayTest extends SharedDatabase {
         assertThat(List.of(migrator.call(), other.get())).containsExactlyInAnyOrder(0, 20);
         assertThat(column("SELECT step FROM notes")).hasSize(19).doesNotHaveDuplicates();
         assertThat(column("SELECT name FROM partita_locks")).isEmpty();
+    }
+
+    @Test
+    void theDialectPostgresqlHasTheSchemaPublic() throws IOException {
+        script(1, "CREATE TABLE ${flyway:defaultSchema}.Notes (id SERIAL PRIMARY KEY);");
+        Flyway flyway = flyway().dataSource(new DriverManagerDataSource(POSTGRESQL_URL))
+                .schemas("public")
+                .load();
+
+        assertThat(flyway.migrate().migrationsExecuted).isOne();
+        assertThat(flyway.migrate().migrationsExecuted).isZero();
+        assertThat(tables()).contains("notes");
+        flyway.clean();
+        assertThat(tables()).isEmpty();
     }
 
     @Test

@@ -43,6 +43,7 @@ import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.OnDelete;
 import org.hibernate.annotations.OnDeleteAction;
 import org.hibernate.cfg.Configuration;
+import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.exception.ConstraintViolationException;
 import org.hibernate.type.SqlTypes;
 import org.junit.jupiter.api.Test;
@@ -109,6 +110,22 @@ class HibernateTest extends SharedDatabase {
                 .setProperty("hibernate.hbm2ddl.auto", schemaAction)
                 .setProperty("hibernate.hbm2ddl.halt_on_error", "true")
                 .buildSessionFactory();
+    }
+
+    @Test
+    void theAdapterAlsoServesTheDialectPostgresql() {
+        for (String action : List.of("update", "update", "validate")) {
+            try (SessionFactory factory = start(POSTGRESQL_URL, action)) {
+                assertThat(factory.unwrap(SessionFactoryImplementor.class)
+                                .getJdbcServices()
+                                .getDialect()
+                                .getClass()
+                                .getSimpleName())
+                        .isEqualTo("PartitaDialect");
+                factory.inTransaction(session -> session.persist(new Event()));
+            }
+        }
+        assertThat(column("SELECT COUNT(*) FROM \"event\"")).containsExactly("3");
     }
 
     @Test

@@ -148,6 +148,27 @@ class LiquibaseTest extends SharedDatabase {
     }
 
     @Test
+    void theDialectPostgresqlRunsWhatAChangelogHasForPostgresql() throws LiquibaseException {
+        for (int start = 0; start < 2; start++) {
+            forget();
+            command("update")
+                    .addArgumentValue("url", POSTGRESQL_URL)
+                    .addArgumentValue("changelogFile", "db/postgresql.yaml")
+                    .execute();
+        }
+        assertThat(column("SELECT \"lastBody\" ->> 'a' FROM \"notes\"")).containsExactly("1");
+        assertThat(column("SELECT entry FROM databasechangelog"))
+                .as("the key that the adapter adds")
+                .hasSize(2);
+
+        command("dropAll")
+                .addArgumentValue("url", POSTGRESQL_URL)
+                .addArgumentValue("defaultSchemaName", "public")
+                .execute();
+        assertThat(tables()).doesNotContain("notes");
+    }
+
+    @Test
     void renamesAndComments() throws Exception {
         command("update").addArgumentValue("changelogFile", "db/renames.yaml").execute();
 

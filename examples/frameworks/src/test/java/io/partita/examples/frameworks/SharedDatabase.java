@@ -11,6 +11,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 abstract class SharedDatabase {
     static final String URL = System.getProperty("partita.url", "jdbc:partita:mem:frameworks");
     static final String NUMERIC_URL = URL + (URL.contains("?") ? "&" : "?") + "numberType=numeric";
+    static final String POSTGRESQL_URL = URL + (URL.contains("?") ? "&" : "?") + "dialect=postgresql";
 
     final JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(URL));
 

@@ -59,20 +59,17 @@ class SpringLibrariesTest extends SharedDatabase {
         new ResourceDatabasePopulator(new ClassPathResource(script)).execute(pool);
     }
 
-    @Test
-    void aBatchJobContinuesAfterItsLastChunk() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBatchJobContinuesAfterItsLastChunk(boolean isPostgresql) throws Exception {
+        pool.setJdbcUrl(isPostgresql ? POSTGRESQL_URL : URL);
         create("org/springframework/batch/core/schema-postgresql.sql");
         jdbc.execute("CREATE TABLE source (n INT PRIMARY KEY)");
         jdbc.execute("CREATE TABLE target (n INT PRIMARY KEY)");
         jdbc.batchUpdate(
                 "INSERT INTO source VALUES (?)",
                 IntStream.range(0, 3500).mapToObj(n -> new Object[] {n}).toList());
-        JobRepositoryFactoryBean factory = new JobRepositoryFactoryBean();
-        factory.setDataSource(pool);
-        factory.setTransactionManager(transactions);
-        factory.setDatabaseType("POSTGRES");
-        factory.afterPropertiesSet();
-        JobRepository repository = factory.getObject();
+        JobRepository repository = repository(isPostgresql);
         TaskExecutorJobLauncher launcher = new TaskExecutorJobLauncher();
         launcher.setJobRepository(repository);
         launcher.afterPropertiesSet();
@@ -82,9 +79,21 @@ class SpringLibrariesTest extends SharedDatabase {
 
         assertThat(launcher.run(job, day).getStatus()).isEqualTo(BatchStatus.FAILED);
         assertThat(column("SELECT COUNT(*) FROM target")).containsExactly("2000");
+        launcher.setJobRepository(repository(isPostgresql));
         assertThat(launcher.run(job, day).getStatus()).isEqualTo(BatchStatus.COMPLETED);
         assertThat(column("SELECT COUNT(*) FROM target")).containsExactly("3500");
         assertThatThrownBy(() -> launcher.run(job, day)).isInstanceOf(JobInstanceAlreadyCompleteException.class);
+    }
+
+    private JobRepository repository(boolean findsDatabaseType) throws Exception {
+        JobRepositoryFactoryBean factory = new JobRepositoryFactoryBean();
+        factory.setDataSource(pool);
+        factory.setTransactionManager(transactions);
+        if (!findsDatabaseType) {
+            factory.setDatabaseType("POSTGRES");
+        }
+        factory.afterPropertiesSet();
+        return factory.getObject();
     }
 
     /** Fails once, after it has written its third chunk. */

@@ -16,12 +16,12 @@ public final class ColumnLabels {
 
     /** The alias of an item as the dialect reads it. */
     public static Optional<Identifier> alias(Query.Output output, SessionOptions.Dialect dialect) {
-        return dialect.has(Meaning.POSTGRESQL_METADATA) ? PostgresqlLabels.alias(output) : output.alias();
+        return dialect.has(Meaning.POSTGRESQL_NAMES) ? PostgresqlLabels.alias(output) : output.alias();
     }
 
     /** The label of a column of VALUES, counted from 1. */
     public static String ofValues(int number, SessionOptions.Dialect dialect) {
-        return (dialect.has(Meaning.POSTGRESQL_METADATA) ? "column" : "_") + number;
+        return (dialect.has(Meaning.POSTGRESQL_NAMES) ? "column" : "_") + number;
     }
 
     /** An expression that is no path is called by its text. */

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -23,8 +24,10 @@ import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.function.NamedFunction;
 import io.partita.planner.model.function.Parameter;
 import io.partita.planner.model.function.RandomValue;
+import io.partita.planner.model.function.ServerFacts;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +55,9 @@ public final class FunctionBinder {
         if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
             return expressions.aggregate(call);
         }
+        if (name.equalsIgnoreCase(RelationLookup.NAME)) {
+            return lookUp(call);
+        }
         if (named == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_FUNCTION,
@@ -72,6 +78,9 @@ public final class FunctionBinder {
                     call.position());
         }
         checkCount(call, named.signature());
+        if (binding.options().dialect().has(Meaning.POSTGRESQL_METADATA) && name.equalsIgnoreCase("VERSION")) {
+            return new Scalar.Constant(ServerFacts.POSTGRESQL_VERSION);
+        }
         if (named.isNow()) {
             return new Scalar.Now(SqlType.valueOf(named.signature().result()));
         }
@@ -81,6 +90,13 @@ public final class FunctionBinder {
         return named.operator() instanceof ScalarFunctions operator
                 ? bind(call, operator)
                 : new Scalar.Call(named.operator(), expressions.bindAll(call.arguments()));
+    }
+
+    private Scalar lookUp(FunctionCall call) {
+        if (call.arguments().size() != 1 || call.distinct() || call.filter().isPresent()) {
+            throw BindingRefusals.invalid("wrong arguments: write TO_REGCLASS('name')", call.position());
+        }
+        return new Scalar.Call(new RelationLookup(binding.catalog()), expressions.bindAll(call.arguments()));
     }
 
     /** The call of a function that gives another value each time; null for any other. */

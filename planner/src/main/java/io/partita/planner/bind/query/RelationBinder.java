@@ -155,7 +155,7 @@ public final class RelationBinder {
 
     /** A list of column names behind the alias of a query, as the dialect reads it. */
     List<Identifier> aliases(List<Identifier> names) {
-        return binding.options().dialect().has(Meaning.POSTGRESQL_METADATA)
+        return binding.options().dialect().has(Meaning.POSTGRESQL_NAMES)
                 ? names.stream().map(Identifier::folded).toList()
                 : names;
     }

@@ -26,6 +26,8 @@ public enum Meaning {
     STRICT_STATEMENTS,
     /** After an error, a transaction takes nothing but a rollback. */
     FAILED_TRANSACTIONS,
+    /** Unquoted aliases and names of new SQL objects are in lower case, and other results have PostgreSQL's labels. */
+    POSTGRESQL_NAMES,
     /** Metadata has PostgreSQL's product name, schema and lower case. */
     POSTGRESQL_METADATA
 }
