@@ -80,8 +80,22 @@ final class EncodedItem implements Item {
     @Override
     public ShapedItem select(ItemShape wanted) {
         @Nullable AttributeValue[] found = new AttributeValue[wanted.size()];
-        entries().select(wanted, found);
+        DirectoryLayout layout = DirectoryLayout.of(wanted, bytes, directory, values);
+        if (layout == null || !layout.decode(bytes, directory, found)) {
+            search(wanted, found);
+        }
         return new ShapedItem(wanted, found);
+    }
+
+    private void search(ItemShape wanted, @Nullable AttributeValue[] found) {
+        ItemDirectory entries = entries();
+        for (int missing = found.length; missing > 0 && entries.nextLike(wanted); ) {
+            int place = entries.placeIn(wanted);
+            if (place >= 0) {
+                found[place] = entries.value();
+                missing--;
+            }
+        }
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.partita.engine.api.encoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.ItemShape;
-import org.jspecify.annotations.Nullable;
 
 /** A walk over the directory of an encoded item, attribute by attribute. It never looks outside of the item. For one thread. */
 final class ItemDirectory {
@@ -38,41 +37,12 @@ final class ItemDirectory {
         }
     }
 
-    /** Walks from the beginning, and decodes the values that a shape names into their places. */
-    void select(ItemShape shape, @Nullable AttributeValue[] values) {
-        byte[] item = bytes;
-        int at = position;
-        int valueAt = value;
-        for (int missing = values.length; missing > 0 && at < end; ) {
-            int nameAt = at + 1;
-            int nameBytes = item[at];
-            int after = nameAt + nameBytes;
-            int length = nameBytes >= 0 && after < end ? item[after++] : Integer.MAX_VALUE;
-            if (length < 0 && after < end) {
-                length = (length & 0x7f) | item[after++] << 7;
-            }
-            if (length < 0 || length > item.length - valueAt) {
-                // Long names, long values and damage are left to next().
-                position = at;
-                value = valueAt;
-                valueLength = 0;
-                next();
-                nameAt = name;
-                nameBytes = nameLength;
-                length = valueLength;
-                after = position;
-            }
-            int place = shape.placeOf(item, nameAt, nameBytes);
-            if (place >= 0) {
-                values[place] = ValueEncoding.readWhole(item, valueAt, length);
-                missing--;
-            }
-            valueAt += length;
-            at = after;
-        }
+    /** Steps to the next attribute whose name may be one of a shape; false if there is none. */
+    boolean nextLike(ItemShape shape) {
+        return nextLike(shape.lengths(), shape.endings());
     }
 
-    /** Steps to the next attribute that may have a name, which is at least as long in UTF-8 as it is as text; false if there is none. */
+    /** The same for one name, which is at least as long in UTF-8 as it is as text. */
     boolean nextLike(String expected) {
         int length = expected.length();
         char last = length == 0 ? 0 : expected.charAt(length - 1);
@@ -103,8 +73,6 @@ final class ItemDirectory {
     private int length() {
         if (position < end && bytes[position] >= 0) {
             return bytes[position++];
-        } else if (position + 1 < end && bytes[position + 1] >= 0) {
-            return (bytes[position++] & 0x7f) | bytes[position++] << 7;
         }
         ByteReader reader = new ByteReader(bytes, position, end);
         int length = reader.readVariableInt();
@@ -136,8 +104,18 @@ final class ItemDirectory {
         return shape.hasAt(place, bytes, name, nameLength);
     }
 
+    /** The place of the name in a shape, or -1. */
+    int placeIn(ItemShape shape) {
+        return shape.placeOf(bytes, name, nameLength);
+    }
+
     int nameHash() {
         return ItemShape.hash(bytes, name, nameLength);
+    }
+
+    /** Where in the item the length of the value begins. */
+    int lengthAt() {
+        return name + nameLength;
     }
 
     AttributeValue value() {

@@ -1,8 +1,11 @@
 package io.partita.engine.api.encoding;
 
 import io.partita.engine.api.item.Numbers;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.ByteOrder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,9 @@ final class NumberEncoding {
 
     /** Scales of the model lie between -125 and 167. */
     private static final int MAX_SCALE = 200;
+
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long TOP_BITS = 0x8080808080808080L;
 
     private NumberEncoding() {}
 
@@ -33,16 +39,18 @@ final class NumberEncoding {
     /** The number that at least two bytes are, if it has one byte of scale and at most eight of digits; otherwise null. */
     static @Nullable BigDecimal readShort(byte[] bytes, int from, int to) {
         int scaleAndForm = (bytes[from] >>> 1) ^ -(bytes[from] & 1);
-        if (bytes[from] < 0 || (scaleAndForm & 1) != 0 || to - from > 1 + Long.BYTES || bytes[to - 1] < 0) {
+        if (bytes[from] < 0 || (scaleAndForm & 1) != 0 || to - from > 1 + Long.BYTES || to < Long.BYTES) {
             return null;
         }
-        long digits = bytes[to - 1];
-        for (int at = to - 2; at > from; at--) {
-            if (bytes[at] >= 0) {
-                return null;
-            }
-            digits = digits << 7 | (bytes[at] & 0x7f);
+        int otherBits = Byte.SIZE * (from + 1 + Long.BYTES - to);
+        long digits = (long) WORDS.get(bytes, to - Long.BYTES) >>> otherBits;
+        if ((digits & TOP_BITS) != TOP_BITS >>> otherBits >>> Byte.SIZE) {
+            return null;
         }
+        // Joins the groups of seven bits in pairs, three times.
+        digits = (digits & 0x007f007f007f007fL) | (digits & 0x7f007f007f007f00L) >>> 1;
+        digits = (digits & 0x00003fff00003fffL) | (digits & 0x3fff00003fff0000L) >>> 2;
+        digits = (digits & 0x000000000fffffffL) | (digits & 0x0fffffff00000000L) >>> 4;
         return BigDecimal.valueOf((digits >>> 1) ^ -(digits & 1), scaleAndForm >> 1);
     }
 

@@ -27,13 +27,7 @@ public final class ItemShape {
     /** For each place the {@link #beginning} of its name. */
     private final long[] beginnings;
 
-    /** For each place the {@link #ending} of its name. */
-    private final long[] lastWords;
-
-    /** A bit for the length in UTF-8 of each name, modulo 64. */
     private final long lengths;
-
-    /** A bit for the last byte of each name, modulo 64; that of 0 for an empty name. */
     private final long endings;
 
     private final Set<String> asSet = new AbstractSet<>() {
@@ -64,7 +58,6 @@ public final class ItemShape {
         this.names = names.toArray(String[]::new);
         this.encoded = new byte[this.names.length][];
         this.beginnings = new long[this.names.length];
-        this.lastWords = new long[this.names.length];
         this.byText = new int[Integer.highestOneBit(this.names.length + 1) * 8];
         this.byBytes = new int[byText.length];
         for (int place = 0; place < this.names.length; place++) {
@@ -74,7 +67,6 @@ public final class ItemShape {
             }
             encoded[place] = name.getBytes(StandardCharsets.UTF_8);
             beginnings[place] = beginning(encoded[place], 0, encoded[place].length);
-            lastWords[place] = ending(encoded[place], 0, encoded[place].length);
             insert(byText, name.hashCode(), place);
             if (isWellFormed(place)) {
                 insert(byBytes, hash(encoded[place], 0, encoded[place].length), place);
@@ -105,11 +97,7 @@ public final class ItemShape {
 
     /** The hash of a name in UTF-8, of its first and its last eight bytes. */
     public static int hash(byte[] bytes, int from, int length) {
-        return hash(beginning(bytes, from, length), ending(bytes, from, length));
-    }
-
-    private static int hash(long beginning, long ending) {
-        return Long.hashCode((beginning + 31 * ending) * 0x9E3779B97F4A7C15L);
+        return Long.hashCode((beginning(bytes, from, length) + 31 * ending(bytes, from, length)) * 0x9E3779B97F4A7C15L);
     }
 
     /** The first eight bytes as a number, as if zeros followed a shorter name. A scan compares names with no loop. */
@@ -150,6 +138,16 @@ public final class ItemShape {
         return encoded[place].length;
     }
 
+    /** A bit for the length in UTF-8 of each name, modulo 64. */
+    public long lengths() {
+        return lengths;
+    }
+
+    /** A bit for the last byte of each name, modulo 64; that of 0 for an empty name. */
+    public long endings() {
+        return endings;
+    }
+
     /** The same set for every call. */
     public Set<String> names() {
         return asSet;
@@ -167,25 +165,10 @@ public final class ItemShape {
 
     /** The place of a name in UTF-8, or -1. */
     public int placeOf(byte[] bytes, int from, int length) {
-        if (((lengths >>> length) & (endings >>> (length == 0 ? 0 : bytes[from + length - 1])) & 1) == 0) {
-            return -1;
-        }
-        long beginning = beginning(bytes, from, length);
-        long ending = ending(bytes, from, length);
-        // Most names are in the first slot that is tried, and are known by their two words.
-        int slot = slot(byBytes, hash(beginning, ending));
-        int place = byBytes[slot] - 1;
-        return place < 0
-                        || (beginnings[place] == beginning
-                                && lastWords[place] == ending
-                                && encoded[place].length == length
-                                && length <= 2 * Long.BYTES)
-                ? place
-                : probe(slot, bytes, from, length);
-    }
 
-    private int probe(int first, byte[] bytes, int from, int length) {
-        for (int slot = first; byBytes[slot] != 0; slot = (slot + 1) & (byBytes.length - 1)) {
+        for (int slot = slot(byBytes, hash(bytes, from, length));
+                byBytes[slot] != 0;
+                slot = (slot + 1) & (byBytes.length - 1)) {
             if (hasAt(byBytes[slot] - 1, bytes, from, length)) {
                 return byBytes[slot] - 1;
             }
@@ -198,7 +181,7 @@ public final class ItemShape {
         byte[] name = encoded[place];
         return name.length == length
                 && beginnings[place] == beginning(bytes, from, length)
-                && lastWords[place] == ending(bytes, from, length)
+                && ending(name, 0, length) == ending(bytes, from, length)
                 && (length <= 2 * Long.BYTES || Arrays.equals(name, 0, length, bytes, from, from + length));
     }
 }

@@ -198,7 +198,11 @@ public final class CapacityStore extends ForwardingStore {
                         request.table(), keys.admitted, request.projection(), request.consistent(), request.snapshot());
         BatchGetResponse response = unlessFailed(keys.claims, () -> store.batchGet(part));
         double each = response.consumed().readUnits() / keys.admitted.size();
-        keys.claims.stream().filter(Objects::nonNull).forEach(claim -> claim.settle(each));
+        for (Claim claim : keys.claims) {
+            if (claim != null) {
+                claim.settle(each);
+            }
+        }
         return keys.refused.isEmpty()
                 ? response
                 : new BatchGetResponse(

@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads of items by their primary keys. */
@@ -97,14 +98,30 @@ final class ItemReads {
     private BatchGetResponse batchGetOnce(BatchGetRequest request, IntFunction<SetReads> reads) {
 
         Table table = checked(request);
+        List<byte[]> storageKeys = new ArrayList<>(request.keys().size());
+        for (int i = 0; i < request.keys().size(); i++) {
+            storageKeys.add(table.items().keyOf(request.keys().get(i)));
+        }
+        int first = replicaSetId(table, storageKeys.get(0));
+        for (int i = 1; i < storageKeys.size(); i++) {
+            if (replicaSetId(table, storageKeys.get(i)) != first) {
+                return fromSeveralSets(request, table, storageKeys, reads);
+            }
+        }
+        return answer(
+                request, reads.apply(first).getEach(storageKeys, isStrong(request.consistent(), request.snapshot())));
+    }
+
+    private BatchGetResponse fromSeveralSets(
+            BatchGetRequest request, Table table, List<byte[]> storageKeys, IntFunction<SetReads> reads) {
         Map<Integer, SetKeys> byReplicaSet = new LinkedHashMap<>();
         for (int i = 0; i < request.keys().size(); i++) {
-            byte[] storageKey = table.items().keyOf(request.keys().get(i));
+            byte[] storageKey = storageKeys.get(i);
             byReplicaSet
                     .computeIfAbsent(replicaSetId(table, storageKey), replicaSetId -> new SetKeys())
                     .add(i, storageKey);
         }
-        if (byReplicaSet.size() > 1 && Snapshot.OF_REQUEST.equals(request.snapshot()) && tables.hasCommitTimes()) {
+        if (Snapshot.OF_REQUEST.equals(request.snapshot()) && tables.hasCommitTimes()) {
             return snapshots.briefly(() -> scope(request), own -> batchGet(request.in(own)));
         }
         List<@Nullable Item> items =
@@ -157,7 +174,8 @@ final class ItemReads {
     }
 
     private static BatchGetResponse answer(BatchGetRequest request, List<@Nullable Item> read) {
-        List<Item> items = new ArrayList<>();
+        UnaryOperator<Item> projection = request.projection().prepared();
+        List<Item> items = new ArrayList<>(read.size());
         double units = 0;
         long bytes = 0;
         for (int i = 0; i < read.size(); i++) {
@@ -170,7 +188,7 @@ final class ItemReads {
             bytes += size;
             units += CapacityUnits.read(size, request.consistent());
             if (item != null) {
-                items.add(request.projection().apply(item));
+                items.add(projection.apply(item));
             }
         }
         return new BatchGetResponse(items, List.of(), Consumed.read(units));

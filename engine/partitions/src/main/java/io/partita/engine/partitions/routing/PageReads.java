@@ -21,7 +21,6 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -96,7 +95,8 @@ final class PageReads {
         target.check(options);
         QueryCheck.check(target, condition);
         target.checkFilterHasNoKeys(options.filter());
-        KeyRange range = CollectionRange.of(target.keyspace(), condition);
+        KeyRange collection = CollectionRange.of(target.keyspace(), condition);
+        KeyRange range = collection;
         Item startKey = options.startKey();
         if (startKey != null) {
             range = range.behind(StartKey.ofQuery(target, condition, startKey), !request.ascending());
@@ -105,10 +105,7 @@ final class PageReads {
         // The range has no NULL in the given attributes, nor in the one after them.
         PageAssembly page = assembly(
                 target, options, target.hasNullsFrom(condition.further().size() + 2));
-        Partition partition = target.partitions()
-                .owner(target.keyspace()
-                        .begin(Objects.requireNonNull(target.keyspace().partitionOf(condition)))
-                        .toByteArray());
+        Partition partition = target.partitions().owner(collection.from());
         page.add(sets.apply(partition.replicaSetId()).read(page.next(range, !request.ascending()), strong));
         return page.finished();
     }

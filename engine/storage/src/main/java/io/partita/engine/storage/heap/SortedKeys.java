@@ -9,13 +9,18 @@ import java.util.Arrays;
  * keys have eight or more bytes in common, as those of an ordered table do, the numbers hold the bytes after them.
  */
 final class SortedKeys {
-    private static final int WORDS_OF_A_CACHE_LINE = 8;
 
     private final byte[][] keys;
     private final long[] beginnings;
 
     /** How many bytes all keys have in common before their beginnings. */
     private int shared;
+
+    /** The first three words of a key, so that a search can compare the shared bytes without visiting one. */
+    private long firstWord;
+
+    private long secondWord;
+    private long thirdWord;
 
     SortedKeys(int capacity) {
         keys = new byte[capacity][];
@@ -26,6 +31,9 @@ final class SortedKeys {
         keys = source.keys.clone();
         beginnings = source.beginnings.clone();
         shared = source.shared;
+        firstWord = source.firstWord;
+        secondWord = source.secondWord;
+        thirdWord = source.thirdWord;
     }
 
     SortedKeys copy() {
@@ -48,12 +56,27 @@ final class SortedKeys {
 
     private int search(int count, byte[] key, int least) {
         if (shared > 0 && count > 0) {
-            int order = KeyOrder.compareFirst(Math.min(shared, key.length), key, keys[0]);
+            int order = compareShared(key);
             if (order != 0 || key.length < shared) {
                 return order > 0 ? count : 0;
             }
         }
         return searchBeginnings(count, key, least);
+    }
+
+    /** Compares a key with the shared bytes. A key that is only their beginning may count as equal. */
+    private int compareShared(byte[] key) {
+        if (shared > 3 * Long.BYTES) {
+            return KeyOrder.compareFirst(Math.min(shared, key.length), key, keys[0]);
+        }
+        int order = compareWord(key, 0, firstWord);
+        order = order == 0 ? compareWord(key, Long.BYTES, secondWord) : order;
+        return order == 0 ? compareWord(key, 2 * Long.BYTES, thirdWord) : order;
+    }
+
+    private int compareWord(byte[] key, int at, long own) {
+        int otherBits = Byte.SIZE * Math.max(0, at + Long.BYTES - shared);
+        return at >= shared ? 0 : Long.compareUnsigned(KeyOrder.word(key, at) >>> otherBits, own >>> otherBits);
     }
 
     /** Assumes that the key has the common bytes too. */
@@ -81,16 +104,10 @@ final class SortedKeys {
         return at < count && isAt(at, key) ? at : -1;
     }
 
-    /** Reads a word from each cache line that a search or a test of the two ends needs. */
+    /** Reads words from the cache lines that a search needs. */
     int prefetch(int count) {
-        if (count <= 0) {
-            return 0;
-        }
-        long sum = beginnings[count - 1] + keys[0].length + keys[count - 1].length;
-        for (int i = 0; i < count; i += WORDS_OF_A_CACHE_LINE) {
-            sum += beginnings[i];
-        }
-        return (int) sum;
+        int last = Math.max(0, count - 1);
+        return (int) (beginnings[0] + beginnings[last / 3] + beginnings[2 * last / 3] + beginnings[last]) + keys.length;
     }
 
     /**
@@ -102,6 +119,11 @@ final class SortedKeys {
         int before = shared;
         int common = count < 2 ? 0 : Arrays.mismatch(keys[0], keys[count - 1]);
         shared = common < Long.BYTES ? 0 : common;
+        if (shared > 0) {
+            firstWord = KeyOrder.word(keys[0], 0);
+            secondWord = KeyOrder.word(keys[0], Long.BYTES);
+            thirdWord = KeyOrder.word(keys[0], 2 * Long.BYTES);
+        }
         for (int i = 0; i < count && (areStale || shared != before); i++) {
             beginnings[i] = beginning(keys[i]);
         }

@@ -1,6 +1,5 @@
 package io.partita.engine.storage.heap;
 
-import io.partita.engine.storage.key.KeyOrder;
 import org.jspecify.annotations.Nullable;
 
 /** Walks one state of the tree in either direction. It prefetches only a few entries at a time, because its reader may stop early. */
@@ -34,12 +33,8 @@ final class StepwiseEntries extends LeafEntries {
 
     /** Begins in the current leaf, at the place that has so many entries before it. */
     private void enter(int place) {
-        int size = leaf.size;
-        isLastLeaf = size > 0
-                && (step > 0
-                        ? KeyOrder.compare(leaf.keys.get(size - 1), bound) >= 0
-                        : KeyOrder.compare(leaf.keys.get(0), bound) < 0);
-        int end = isLastLeaf ? leaf.keys.lowerBound(size, bound) : step > 0 ? size : 0;
+        int end = leaf.keys.lowerBound(leaf.size, bound);
+        isLastLeaf = step > 0 ? end < leaf.size : end > 0;
         left = Math.max(0, step * (end - place));
         index = step > 0 ? place - 1 : place;
     }
@@ -69,6 +64,7 @@ final class StepwiseEntries extends LeafEntries {
                 return false;
             }
             leaf = following;
+            prefetched += leaf.prefetchKeys();
             enter(step > 0 ? 0 : leaf.size);
         }
         prefetch();
