@@ -115,7 +115,7 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
         try {
             value = editor == null ? rows().value(column - 1) : editor.value(column - 1);
         } catch (RuntimeException failure) {
-            throw SqlErrors.of(failure);
+            throw failed(failure);
         }
         wasMissing = value == null;
         wasNull = value == null || value.type() == AttributeType.NULL;

@@ -189,7 +189,8 @@ final class RelationBuilder {
         // The name of the schema is no table, so that a second of its views is not taken for a path.
         builders.queries()
                 .scope()
-                .add(alias.or(() -> index.filter(view -> path.root().text().equalsIgnoreCase("information_schema")))
+                .add(alias.or(() ->
+                                index.filter(view -> path.root().text().matches("(?i)information_schema|pg_catalog")))
                         .orElse(path.root()));
         return new TableReference(path.root(), index, alias, source.position(context));
     }

@@ -54,7 +54,9 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
     /** Rewrites an item of SELECT, and returns its column. It gets an alias if its label would change. */
     TracedColumn rewriteOutput(Query.Output output) {
         rewrite(output.expression());
-        String label = output.alias().map(Identifier::text).orElseGet(() -> label(output.expression()));
+        String label = ColumnLabels.alias(output, draft.dialect)
+                .map(Identifier::text)
+                .orElseGet(() -> label(output.expression()));
         if (output.alias().isEmpty() && draft.edits.touch(output.position())) {
             draft.edits.append(output.position(), " AS " + RuleText.ofName(label));
         }

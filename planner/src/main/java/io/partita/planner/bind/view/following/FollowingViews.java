@@ -74,7 +74,7 @@ public final class FollowingViews {
             // A view that reads itself, or has no query, cannot be read and stays as it is.
             rewritten.put(
                     view.name(),
-                    new Rewritten(new ViewDraft(view.query(), change.before().name(), false), List.of()));
+                    new Rewritten(new ViewDraft(view, change.before().name(), false), List.of()));
             parse(view).ifPresent(query -> {
                 Rewritten inPlace = draft(view, query, false);
                 rewritten.put(view.name(), inPlace.draft().needsPinning ? draft(view, query, true) : inPlace);
@@ -92,7 +92,7 @@ public final class FollowingViews {
     }
 
     private Rewritten draft(View view, Query query, boolean isPinned) {
-        ViewDraft draft = new ViewDraft(view.query(), change.before().name(), isPinned);
+        ViewDraft draft = new ViewDraft(view, change.before().name(), isPinned);
         List<TracedColumn> columns =
                 draft.named(new QueryRewriter(this, draft, List.of()).rewrite(query, null), view.columns().stream());
         List<String> labels = TracedColumn.labels(columns, State.AFTER);

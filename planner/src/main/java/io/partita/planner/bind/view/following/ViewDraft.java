@@ -1,6 +1,8 @@
 package io.partita.planner.bind.view.following;
 
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ViewDraft {
     final TextEdits edits;
+    final SessionOptions.Dialect dialect;
     final boolean isPinned;
     boolean needsPinning;
 
@@ -37,8 +40,9 @@ final class ViewDraft {
 
     private final String table;
 
-    ViewDraft(String text, String table, boolean isPinned) {
-        this.edits = new TextEdits(text);
+    ViewDraft(View view, String table, boolean isPinned) {
+        this.edits = new TextEdits(view.query());
+        this.dialect = view.dialect();
         this.table = table;
         this.isPinned = isPinned;
     }

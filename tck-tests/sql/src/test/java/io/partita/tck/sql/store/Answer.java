@@ -2,6 +2,7 @@ package io.partita.tck.sql.store;
 
 import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
+import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.tck.sql.oracle.Oracle;
 import io.partita.tck.sql.value.JavaObjects;
@@ -107,8 +108,11 @@ public record Answer(
             throws SQLException {
         for (int column = 1; column <= columns.getColumnCount(); column++) {
             labels.add(columns.getColumnLabel(column));
-            // Golden files have the names of the language.
-            types.add(TypeNames.find(columns.getColumnTypeName(column)).sqlName());
+            // Golden files have the names of the language, or in its dialect those of PostgreSQL.
+            String name = columns.getColumnTypeName(column);
+            types.add(Optional.ofNullable(TypeNames.find(name))
+                    .map(SqlType::sqlName)
+                    .orElse(name));
         }
     }
 
