@@ -19,6 +19,7 @@ import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
@@ -288,11 +289,26 @@ final class SessionConnection extends TransactedConnection {
         }
     }
 
-    /** @param zone null for that with which the connection was opened */
-    void setTimeZone(@Nullable ZoneId zone) throws SQLException {
+    void setTimeZone(Plan.SettingTimeZone setting, Execution execution) throws SQLException {
+        ZoneId zone = setting.zone();
+        if (setting.endsWithTransaction()) {
+            if (!transactions().setLocalZone(zone == null ? url.settings().timeZone() : zone)) {
+                execution.warn(new Execution.Warning(
+                        Execution.Warning.WITHOUT_EFFECT,
+                        "SET LOCAL has no effect outside a transaction; BEGIN one first, or leave out LOCAL"));
+            }
+            return;
+        }
+        transactions().setLocalZone(null);
         setProperty(
                 ConnectionProperty.TIME_ZONE,
                 zone == null ? url.settings().text(ConnectionProperty.TIME_ZONE) : zone.getId());
+    }
+
+    /** The time zone of the next statement. */
+    ZoneId timeZone() {
+        ZoneId local = transactions().localZone();
+        return local == null ? settings.timeZone() : local;
     }
 
     // ---- ending ----

@@ -307,7 +307,7 @@ final class SessionPreparedStatement extends SessionStatement implements Prepare
     }
 
     private ZoneId timeZone() {
-        return session().settings().timeZone();
+        return session().timeZone();
     }
 
     @Override

@@ -194,7 +194,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         dropResults();
 
         keys = null;
-        ZoneId zone = connection.settings().timeZone();
+        ZoneId zone = connection.timeZone();
         Execution begun = newExecution(connection.optionsIn(zone), zone, connection.nanoClock());
         ProgressListener listener = progressListener;
         begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
@@ -210,7 +210,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         try {
             if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
                 connection.transactions().requireNoFailure();
-                connection.setTimeZone(setting.zone());
+                connection.setTimeZone(setting, begun);
                 updateCount = 0;
                 return;
             }
@@ -323,12 +323,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             return CursorResultSet.listed(Listing.empty(ListingColumns.GENERATED_KEYS));
         }
         return CursorResultSet.of(
-                this,
-                keys.rows(),
-                new ResultColumns(
-                        keys.columns(),
-                        connection.typeMapping(),
-                        connection.settings().timeZone()));
+                this, keys.rows(), new ResultColumns(keys.columns(), connection.typeMapping(), connection.timeZone()));
     }
 
     @Override

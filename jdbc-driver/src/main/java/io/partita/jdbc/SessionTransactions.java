@@ -22,6 +22,7 @@ import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -52,6 +53,9 @@ final class SessionTransactions {
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
+
+    /** That of SET LOCAL TIME ZONE. */
+    private volatile @Nullable ZoneId localZone;
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -191,6 +195,23 @@ final class SessionTransactions {
         return known.transaction();
     }
 
+    @Nullable
+    ZoneId localZone() {
+        return localZone;
+    }
+
+    /** Sets the time zone until the transaction in progress ends, or with null takes it back. Returns false if there is no transaction. */
+    boolean setLocalZone(@Nullable ZoneId zone) {
+        if (!isInProgress()) {
+            return false;
+        }
+        if (zone != null) {
+            begun();
+        }
+        localZone = zone;
+        return true;
+    }
+
     /** Sets what says whether the connection is read-only. */
     void follow(BooleanSupplier readOnly) {
         isConnectionReadOnly = readOnly;
@@ -311,6 +332,7 @@ final class SessionTransactions {
             }
             Current ending = current;
             current = null;
+            localZone = null;
             if (ending != null) {
                 SessionCommit commit =
                         ending.transaction().end(UUID.randomUUID().toString());
@@ -357,6 +379,7 @@ final class SessionTransactions {
         try {
             Current ending = current;
             current = null;
+            localZone = null;
             if (ending != null) {
                 ending.transaction().discard();
             }

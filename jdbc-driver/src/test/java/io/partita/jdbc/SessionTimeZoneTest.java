@@ -98,13 +98,12 @@ class SessionTimeZoneTest {
                 "SET TIME ZONE",
                 "SET TIME ZONE 99",
                 "SET TIME ZONE ?",
-                "SET LOCAL TIME ZONE 'UTC'"
+                "SET LOCAL TIME ZONE"
             })
     void aWrongSettingNamesItsCure(String setting) throws SQLException {
         try (Connection connection = open("UTC");
                 Statement statement = connection.createStatement()) {
-            assertThatThrownBy(() -> statement.execute(setting))
-                    .hasMessageMatching("(?s)line 1.*(Europe/Berlin|leave out LOCAL).*");
+            assertThatThrownBy(() -> statement.execute(setting)).hasMessageMatching("(?s)line 1.*Europe/Berlin.*");
         }
     }
 

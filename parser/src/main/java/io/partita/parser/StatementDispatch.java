@@ -210,7 +210,7 @@ final class StatementDispatch {
                                 .addIf(begin.readOnly(), " READ ONLY"))
                 .on(
                         Statement.SetTimeZone.class,
-                        (f, set) -> f.sql.add("SET TIME ZONE "
+                        (f, set) -> f.sql.add((set.endsWithTransaction() ? "SET LOCAL TIME ZONE " : "SET TIME ZONE ")
                                 + set.zone().map(zone -> "'" + zone + "'").orElse("DEFAULT")))
                 .on(
                         Statement.SetTransaction.class,

@@ -1,6 +1,7 @@
 package io.partita.parser;
 
 import io.partita.parser.internal.StatementReader;
+import io.partita.parser.internal.StatementReader.Spelling;
 import io.partita.parser.internal.SyntaxFailure;
 import io.partita.parser.internal.Words;
 import io.partita.parser.syntax.Position;
@@ -25,26 +26,31 @@ public final class StatementParser {
      * @throws SyntaxException if the text is not a statement, too long or nested too deeply
      */
     public static Statement parse(String text) {
-        return parse(text, true, false);
+        return parse(text, Spelling.SQL);
     }
 
-    /** Parses as {@link #parse} does, and puts unquoted names in lower case. Paths keep their case, since they may lead into documents. */
+    /** Parses as {@link #parse} does, but {@code missing} is a name. */
+    public static Statement parsePostgresql(String text) {
+        return parse(text, Spelling.POSTGRESQL);
+    }
+
+    /** Parses as {@link #parsePostgresql} does, and puts unquoted names in lower case. Paths keep their case, since they may lead into documents. */
     public static Statement parseFolded(String text) {
-        return parse(text, true, true);
+        return parse(text, Spelling.FOLDED);
     }
 
     /** Parses as {@link #parse} does, but without the quotes and the schema of other databases: {@code "public"."i"} is an index. */
     public static Statement parsePartiql(String text) {
-        return parse(text, false, false);
+        return parse(text, Spelling.PARTIQL);
     }
 
-    private static Statement parse(String text, boolean isSql, boolean foldsNames) {
+    private static Statement parse(String text, Spelling spelling) {
         if (text.length() > MAX_LENGTH) {
             throw new SyntaxException(
                     "the statement has " + text.length() + " characters; it may have " + MAX_LENGTH, Position.NONE);
         }
         try {
-            return StatementReader.read(text, MAX_DEPTH, isSql, foldsNames);
+            return StatementReader.read(text, MAX_DEPTH, spelling);
         } catch (SyntaxFailure e) {
             throw new SyntaxException(e.getMessage(), e.position(), e.isUnsupported());
         }

@@ -94,6 +94,9 @@ final class RandomStatements {
     }
 
     Statement statement() {
+        if (dice.chance(5)) {
+            return ofPostgresql();
+        }
         return switch (dice.number(4)) {
             case 0 -> expressions.withoutParameters(this::definition);
             case 1 -> dice.chance(20) ? backup() : dice.chance(10) ? copy() : session();
@@ -445,6 +448,28 @@ final class RandomStatements {
                 NONE);
     }
 
+    private Statement ofPostgresql() {
+        Expression.StringLiteral label = new Expression.StringLiteral("it's", NONE);
+        return dice.pick(new Statement[] {
+            new Statement.CreateEnum(dice.name(), dice.list(0, 2, () -> label), NONE),
+            new Statement.CreateDomain(column(), NONE),
+            new Statement.AddLabel(dice.name(), dice.chance(50), label, dice.chance(50), Optional.of(label), NONE),
+            new Statement.RenameLabel(dice.name(), label, label, NONE),
+            new Statement.RenameType(dice.name(), dice.name(), NONE),
+            new Statement.DropType(dice.chance(50), dice.list(1, 2, dice::name), dice.chance(50), NONE),
+            new Statement.SetConstraints(dice.list(0, 2, dice::name), dice.chance(50), NONE),
+            new Statement.AlterTable(
+                    false,
+                    dice.name(),
+                    List.of(
+                            new Alteration.DropExpression(dice.chance(50), dice.name(), NONE),
+                            new Alteration.AdoptIndex(dice.maybe(50, dice::name), dice.chance(50), dice.name(), NONE),
+                            new Alteration.SetTiming(dice.name(), dice.pick(ConstraintClause.Timing.values()), NONE),
+                            new Alteration.SwitchTriggers(dice.chance(50), NONE)),
+                    NONE)
+        });
+    }
+
     private IndexDeclaration index() {
         return new IndexDeclaration(
                 dice.pick(IndexKind.values()),
@@ -511,7 +536,7 @@ final class RandomStatements {
             case 6 ->
                 dice.chance(50)
                         ? new Rollback(NONE)
-                        : new Statement.SetTimeZone(dice.maybe(50, () -> "Asia/Tokyo"), NONE);
+                        : new Statement.SetTimeZone(dice.maybe(50, () -> "Asia/Tokyo"), dice.chance(30), NONE);
             case 7 -> new Savepoint(dice.name(), NONE);
             case 8 -> new RollbackTo(dice.name(), NONE);
             case 9 -> new ShowViews(dice.maybe(50, dice::text), NONE);

@@ -17,6 +17,7 @@ import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.SqlType;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -178,7 +179,9 @@ public final class TableListings {
             table,
             column.name(),
             type.code(),
-            type.name(),
+            column.enumType() != null && column.type() == SqlType.STRING
+                    ? column.enumType().name()
+                    : type.name(),
             type.precision(),
             null,
             type.isNumeric() ? type.scale() : null,
@@ -200,7 +203,7 @@ public final class TableListings {
             null,
             null,
             type.isIdentity() ? "YES" : "NO",
-            "NO"
+            column.generated() == null ? "NO" : "YES"
         };
     }
 

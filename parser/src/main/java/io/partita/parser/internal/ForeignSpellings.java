@@ -47,6 +47,16 @@ final class ForeignSpellings {
         return new ForeignSpellings(tokens).reduce();
     }
 
+    /** PostgreSQL has no such value. The test IS MISSING stays. */
+    static void readMissingAsName(TokenList tokens) {
+        for (int at = 0; at < tokens.size(); at++) {
+            if (tokens.type(at) == PartitaLexer.MISSING
+                    && tokens.type(at - (tokens.type(at - 1) == PartitaLexer.NOT ? 2 : 1)) != PartitaLexer.IS) {
+                tokens.setType(at, PartitaLexer.IDENTIFIER);
+            }
+        }
+    }
+
     private TokenList reduce() {
         boolean namesSchema = false;
         for (int at = 0; at < tokens.size(); at++) {

@@ -30,9 +30,6 @@ final class TimeZoneSetting {
         Matcher beginning = BEGINNING.matcher(words);
         if (!beginning.lookingAt()) {
             return null;
-        } else if (" LOCAL".equalsIgnoreCase(beginning.group(2))) {
-            throw source.failure(
-                    tokens.get(1), "a time zone belongs to the connection, not to a transaction; leave out LOCAL");
         }
         Matcher zone = ZONE.matcher((beginning.group(1) == null ? "" : "DEFAULT ") + words.substring(beginning.end()));
         if (!zone.matches() || tokens.type(end + 1) != Token.EOF) {
@@ -44,6 +41,8 @@ final class TimeZoneSetting {
                 ? zone.group("name")
                 : Objects.requireNonNullElse(zone.group("sign"), "+").strip() + zone.group("hours");
         return new Statement.SetTimeZone(
-                Optional.ofNullable(name), source.position(tokens.get(0), tokens.get(end - 1)));
+                Optional.ofNullable(name),
+                " LOCAL".equalsIgnoreCase(beginning.group(2)),
+                source.position(tokens.get(0), tokens.get(end - 1)));
     }
 }

@@ -687,7 +687,7 @@ public sealed interface Statement extends Node {
             implements Statement {}
 
     /** SET TIME ZONE. The zone is empty for DEFAULT and LOCAL. */
-    record SetTimeZone(Optional<String> zone, Position position) implements Statement {}
+    record SetTimeZone(Optional<String> zone, boolean endsWithTransaction, Position position) implements Statement {}
 
     /** SET CONSTRAINTS. ALL has no names. */
     record SetConstraints(List<Identifier> names, boolean defers, Position position) implements Statement {

@@ -43,7 +43,8 @@ final class TransactionBinder {
             return new Plan.Transacting(TransactionStep.RELEASE, name(release.name()));
         } else if (statement instanceof Statement.SetTimeZone set) {
             try {
-                return new Plan.SettingTimeZone(set.zone().map(TimeZones::zone).orElse(null));
+                return new Plan.SettingTimeZone(
+                        set.zone().map(TimeZones::zone).orElse(null), set.endsWithTransaction());
             } catch (QueryException unknown) {
                 throw BindingRefusals.at(unknown, set.position());
             }

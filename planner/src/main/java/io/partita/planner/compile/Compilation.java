@@ -51,7 +51,11 @@ final class Compilation {
 
     private static Statement parse(String text, SessionOptions.Dialect dialect) {
         try {
-            return dialect.isSql() ? StatementParser.parse(text) : StatementParser.parsePartiql(text);
+            return switch (dialect) {
+                case SQL -> StatementParser.parse(text);
+                case POSTGRESQL -> StatementParser.parsePostgresql(text);
+                case PARTIQL -> StatementParser.parsePartiql(text);
+            };
         } catch (SyntaxException malformed) {
             throw QueryException.of(
                     malformed.isUnsupported() && dialect.has(Meaning.UNSUPPORTED_STATE)

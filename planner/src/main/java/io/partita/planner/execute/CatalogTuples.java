@@ -22,6 +22,7 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -140,15 +141,24 @@ final class CatalogTuples {
                     i + 1,
                     column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
                     column.isNullable() ? "YES" : "NO",
-                    isOfPostgresql
-                            ? PostgresqlType.standardName(column.type(), type.name())
-                            : type.name().toLowerCase(Locale.ROOT),
+                    column.enumType() != null && column.type() != SqlType.LIST
+                            ? "USER-DEFINED"
+                            : isOfPostgresql
+                                    ? PostgresqlType.standardName(column.type(), type.name())
+                                    : type.name().toLowerCase(Locale.ROOT),
                     column.type() == SqlType.STRING ? size : null,
                     isDecimal ? size : null,
                     !isDecimal
                             ? null
                             : type.arguments().size() > 1 ? type.arguments().get(1) : Integer.valueOf(0),
-                    column.byDefault() instanceof ColumnDefault.Identity ? "YES" : "NO");
+                    column.byDefault() instanceof ColumnDefault.Identity ? "YES" : "NO",
+                    column.enumType() == null
+                            ? PostgresqlType.shortName(column.type(), type.name())
+                            : (column.type() == SqlType.LIST ? "_" : "")
+                                    + column.enumType().name(),
+                    column.userType() instanceof Domain domain ? domain.name() : null,
+                    column.generated() == null ? "NEVER" : "ALWAYS",
+                    column.generated());
         }
     }
 

@@ -1,17 +1,32 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.parser.syntax.Alteration;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The indexes of a draft whose method has no effect. Only their names are kept, for the migrations that rename or drop them. */
+/** The indexes of a draft that have no effect. Only their names are kept, for the migrations that rename or drop them. */
 record IdleIndexes(TableDraft draft) {
+
+    /** Whether an index searches within values, or is on whole documents, which no key can hold. */
+    boolean takes(Statement.IndexDeclaration index, boolean isUnique) {
+        return index.method().isPresent()
+                || (!isUnique
+                        && draft.binding.has(Meaning.WIDER_DEFINITIONS)
+                        && index.columns().stream()
+                                .anyMatch(column -> column.value() instanceof Expression.PathExpression path
+                                        && path.steps().isEmpty()
+                                        && draft.find(path.root())
+                                                .filter(slot -> !slot.isPackable())
+                                                .isPresent()));
+    }
 
     void add(Statement.IndexDeclaration index, boolean isUnique) {
         if (isUnique) {
@@ -25,7 +40,7 @@ record IdleIndexes(TableDraft draft) {
         String name = index.name().map(this::free).orElseGet(() -> draft.freeName(columns, "idx"));
         draft.idleIndexes.put(name, columns);
         draft.binding.warnWithoutEffect(
-                "USING " + index.method().orElseThrow(),
+                index.method().map(method -> "USING " + method).orElse("an index on JSON or an array"),
                 "the index " + name + " is not built, and queries find the same rows without it");
     }
 

@@ -37,6 +37,7 @@ final class TableAlteration {
     private final TableDefinition table;
     private final SqlCatalog catalog;
     private final IndexAlterations indexes;
+    private final IdleIndexes idleIndexes;
     private final ConstraintAlterations constraints;
     private final ColumnAlterations columns;
     private TableSwitches switches = TableSwitches.NONE;
@@ -53,6 +54,7 @@ final class TableAlteration {
         this.table = draft.before.definition();
         this.catalog = binding.catalog();
         this.indexes = new IndexAlterations(draft);
+        this.idleIndexes = new IdleIndexes(draft);
         this.constraints = new ConstraintAlterations(draft, indexes);
         this.columns = new ColumnAlterations(draft, constraints, indexes);
     }
@@ -75,7 +77,7 @@ final class TableAlteration {
                                                                 .name()
                                                                 .text()))
                                                 .isPresent()));
-            } else if (!new IdleIndexes(draft).change(alterations.get(i))
+            } else if (!idleIndexes.change(alterations.get(i))
                     && !changeColumn(alterations.get(i))
                     && !changeConstraint(alterations.get(i))) {
                 changeTable(alterations.get(i));
@@ -94,10 +96,7 @@ final class TableAlteration {
     Plan.Defining bind(Statement.CreateIndex create) {
         if (!create.ifNotExists()
                 || (create.index().name().flatMap(indexes::find).isEmpty()
-                        && create.index()
-                                .name()
-                                .map(new IdleIndexes(draft)::find)
-                                .isEmpty())) {
+                        && create.index().name().map(idleIndexes::find).isEmpty())) {
             addIndex(create.index(), create.unique());
         }
         return plan(create.position());
@@ -260,8 +259,8 @@ final class TableAlteration {
     }
 
     private void addIndex(IndexDeclaration index, boolean isUnique) {
-        if (index.method().isPresent()) {
-            new IdleIndexes(draft).add(index, isUnique);
+        if (idleIndexes.takes(index, isUnique)) {
+            idleIndexes.add(index, isUnique);
             return;
         }
         List<Statement.Option> options = StorageOptions.without(index.options(), draft.binding);

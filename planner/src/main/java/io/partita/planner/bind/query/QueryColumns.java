@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -81,6 +82,13 @@ final class QueryColumns implements Scope {
                         "there is no column " + path.root().text() + " in the result",
                         path.position())));
         return path.steps().isEmpty() ? column : PathSteps.stepInto(column, path.steps());
+    }
+
+    @Override
+    public ValueForm form(Scalar leaf) {
+        return leaf instanceof Scalar.Column column
+                ? query.columns().get(column.index()).form()
+                : ValueForm.NONE;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import java.util.Optional;
 
@@ -112,7 +113,10 @@ public final class ViewBinder {
      */
     public static Query parse(View view) {
         try {
-            if (StatementParser.parse(view.query()) instanceof Statement.QueryStatement query) {
+            if ((view.dialect().has(Meaning.POSTGRESQL_NAMES)
+                            ? StatementParser.parsePostgresql(view.query())
+                            : StatementParser.parse(view.query()))
+                    instanceof Statement.QueryStatement query) {
                 return query.query();
             }
         } catch (SyntaxException malformed) {

@@ -77,7 +77,11 @@ final class ChangeInPlace {
         this.added = hidden.get(false);
         this.staged = Stream.concat(
                         conversion.individual(),
-                        repairs || !rewrite.computed().isEmpty() ? hidden.get(true).stream() : Stream.empty())
+                        repairs || !rewrite.computed().isEmpty()
+                                ? Stream.concat(
+                                        hidden.get(true).stream(),
+                                        target.rules().declarations().generated().keySet().stream())
+                                : Stream.empty())
                 .distinct()
                 .sorted()
                 .toList();

@@ -129,9 +129,11 @@ public final class TableChanges {
                                 .map(Column::name)
                                 .collect(Collectors.toSet()),
                         Stream.concat(
-                                        renumbered.stream()
-                                                .filter(TableConstraint::isEnforced)
-                                                .map(TableConstraint::name),
+                                        Stream.concat(
+                                                renumbered.stream()
+                                                        .filter(TableConstraint::isEnforced)
+                                                        .map(TableConstraint::name),
+                                                rules.declarations().domainChecks().keySet().stream()),
                                         Stream.of(TableKeys.keyName(table.definition()))
                                                 .filter(key -> MixedTimes.areInKeyOf(table)))
                                 .collect(Collectors.toSet()),

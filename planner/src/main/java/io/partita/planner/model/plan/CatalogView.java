@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public enum CatalogView {
     TABLES("table_catalog table_schema table_name table_type"),
     COLUMNS(
-            "table_catalog table_schema table_name column_name ordinal_position# column_default is_nullable data_type character_maximum_length# numeric_precision# numeric_scale# is_identity"),
+            "table_catalog table_schema table_name column_name ordinal_position# column_default is_nullable data_type character_maximum_length# numeric_precision# numeric_scale# is_identity udt_name domain_name is_generated generation_expression"),
     SEQUENCES(
             "sequence_catalog sequence_schema sequence_name data_type start_value minimum_value maximum_value increment cycle_option"),
     PG_TABLES("schemaname tablename tableowner tablespace hasrules? hastriggers? rowsecurity?"),

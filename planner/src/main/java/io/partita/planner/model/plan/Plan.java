@@ -324,7 +324,7 @@ public sealed interface Plan {
      *
      * @param zone null for that with which the session began
      */
-    record SettingTimeZone(@Nullable ZoneId zone) implements Plan {}
+    record SettingTimeZone(@Nullable ZoneId zone, boolean endsWithTransaction) implements Plan {}
 
     /** SET CONSTRAINTS. ALL has no names. */
     record SettingConstraints(Set<String> names, boolean defers) implements Plan {

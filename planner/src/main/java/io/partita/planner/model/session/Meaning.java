@@ -4,7 +4,7 @@ package io.partita.planner.model.session;
 public enum Meaning {
     /** What Partita leaves out is refused with 0A000, and not as a mistake in the statement. */
     UNSUPPORTED_STATE,
-    /** A table may have several SERIAL columns, and INITIALLY DEFERRED on a unique constraint only warns. */
+    /** A table may have several SERIAL columns. An index on JSON, and INITIALLY DEFERRED on a unique constraint, only warn. */
     WIDER_DEFINITIONS,
     /** The quotient of whole numbers is cut to a whole number. */
     WHOLE_DIVISION,
