@@ -115,6 +115,7 @@
     <spring-security.version>6.5.11</spring-security.version>
     <quartz.version>2.5.2</quartz.version>
     <flowable.version>7.1.0</flowable.version>
+    <mybatis-of-flowable.version>3.5.16</mybatis-of-flowable.version>
     <camunda.version>7.22.0</camunda.version>
     <jobrunr.version>7.5.1</jobrunr.version>
     <shedlock.version>6.9.2</shedlock.version>

@@ -175,6 +175,35 @@
         </configuration>
         <executions>
           <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludes>
+                <exclude>**/PostgresqlLibrariesTest*</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+          <!-- Flowable calls a method that MyBatis 3.6 no longer has. -->
+          <execution>
+            <id>postgresql-libraries</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <test>PostgresqlLibrariesTest</test>
+              <classpathDependencyExcludes>
+                <exclude>org.mybatis:mybatis</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>org.mybatis</groupId>
+                  <artifactId>mybatis</artifactId>
+                  <version>${mybatis-of-flowable.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+          <execution>
             <id>current-flyway</id>
             <goals>
               <goal>test</goal>

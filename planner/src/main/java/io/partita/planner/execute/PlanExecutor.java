@@ -171,7 +171,8 @@ public final class PlanExecutor {
             return new Outcome.Rows(ShownRows.of(
                     translating(() -> changesOf(checking.table(), execution).check(checking.table()))));
         } else if (plan instanceof Plan.Showing showing) {
-            return new Outcome.Rows(ShownRows.of(showing, catalog, store));
+            return new Outcome.Rows(
+                    ShownRows.of(showing, catalog, store, execution.options().dialect()));
         } else if (plan instanceof Plan.Describing describing) {
             return new Outcome.Rows(ShownRows.of(describing, catalog, store));
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {

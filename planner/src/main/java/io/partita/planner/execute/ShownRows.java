@@ -30,6 +30,7 @@ import io.partita.planner.model.expression.LikePattern;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.function.ListedFunction;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
@@ -55,13 +56,13 @@ final class ShownRows {
         this.catalog = catalog;
     }
 
-    static RowCursor of(Plan.Showing plan, SqlCatalog catalog, ItemStore store) {
+    static RowCursor of(Plan.Showing plan, SqlCatalog catalog, ItemStore store, SessionOptions.Dialect dialect) {
         ShownRows shown = new ShownRows(catalog, store);
         String argument = plan.argument();
         return switch (plan.subject()) {
             case TABLES -> shown.tables(argument);
             case INDEXES -> shown.indexes(argument);
-            case CREATE_TABLE -> shown.definition(required(argument));
+            case CREATE_TABLE -> shown.definition(required(argument), dialect);
             case SEQUENCES -> shown.sequences();
             case BACKUPS -> shown.backups(argument);
             case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
@@ -185,7 +186,7 @@ final class ShownRows {
                 entries == null ? null : entries.status().name().toLowerCase(Locale.ROOT));
     }
 
-    private RowCursor definition(String name) {
+    private RowCursor definition(String name, SessionOptions.Dialect dialect) {
         SqlTable table = catalog.table(name);
         RecoveryWindow window = window(table.name());
         add(
@@ -193,7 +194,8 @@ final class ShownRows {
                 DefinitionText.of(
                         catalog.withCapacity(catalog.fresh(table).description().definition()),
                         timeToLive(table.name()),
-                        window == null ? 0 : window.days()));
+                        window == null ? 0 : window.days(),
+                        dialect));
         return new ListedRows(List.of(text("table_name"), text("statement")), rows);
     }
 
@@ -378,6 +380,8 @@ final class ShownRows {
                 row.add(AttributeValue.of(decimal));
             } else if (value instanceof Number number) {
                 row.add(AttributeValue.of(number.longValue()));
+            } else if (value instanceof Boolean truth) {
+                row.add(AttributeValue.of(truth));
             } else if (value instanceof Instant time) {
                 row.add(AttributeValue.of(StoredTimeText.of(time.atOffset(ZoneOffset.UTC))));
             } else {

@@ -89,7 +89,9 @@ public final class PostgresqlLabels {
     }
 
     private static String kind(Expression expression) {
-        if (expression instanceof Expression.Cast cast) {
+        // The parser makes a cast of ->>, whose type has no place of its own.
+        if (expression instanceof Expression.Cast cast
+                && !cast.type().position().equals(cast.position())) {
             String name = cast.type().name().replace("[]", "");
             SqlType type = TypeNames.ofCast(name);
             return type == null ? name.toLowerCase(Locale.ROOT) : PostgresqlType.shortName(type, name);

@@ -17,6 +17,7 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -36,10 +37,13 @@ public final class DefinitionText {
 
     private final TimeToLive timeToLive;
     private final int recoveryDays;
+    private final SessionOptions.Dialect dialect;
     private final TableRules rules;
     private final Map<String, Column> columns;
 
-    private DefinitionText(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
+    private DefinitionText(
+            TableDefinition table, TimeToLive timeToLive, int recoveryDays, SessionOptions.Dialect dialect) {
+        this.dialect = dialect;
         this.recoveryDays = recoveryDays;
         this.timeToLive = timeToLive;
         this.table = table;
@@ -49,7 +53,13 @@ public final class DefinitionText {
 
     /** A CREATE TABLE statement, and those for the indexes that it cannot declare, without a last semicolon. */
     public static String of(TableDefinition table, TimeToLive timeToLive, int recoveryDays) {
-        return new DefinitionText(table, timeToLive, recoveryDays).statement();
+        return of(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL);
+    }
+
+    /** The same with the quotes that a dialect needs to keep the case of the names. */
+    public static String of(
+            TableDefinition table, TimeToLive timeToLive, int recoveryDays, SessionOptions.Dialect dialect) {
+        return new DefinitionText(table, timeToLive, recoveryDays, dialect).statement();
     }
 
     /** The value of the option {@code stream}. */
@@ -76,11 +86,15 @@ public final class DefinitionText {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
+    private String spelt(String name) {
+        return RuleText.ofName(name, dialect);
+    }
+
     private String statement() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         rules.constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique unique && unique.isIndex()))
-                .map(DefinitionText::constraint)
+                .map(this::constraint)
                 .forEach(parts::add);
         List<String> following = new ArrayList<>();
         for (IndexDefinition index : TableKeys.declaredIndexes(table)) {
@@ -88,11 +102,11 @@ public final class DefinitionText {
                     TableKeys.uniqueOf(index, rules.constraints()).orElse(null);
             if (unique != null && unique.isIndex()) {
                 following.add(
-                        ";\nCREATE UNIQUE INDEX " + name(unique.name()) + " ON " + name(table.name()) + body(index));
+                        ";\nCREATE UNIQUE INDEX " + spelt(unique.name()) + " ON " + spelt(table.name()) + body(index));
             } else if (unique != null || Ordering.isKeyIndex(index)) {
                 // The table declares such an index, but not its options.
                 if (!options(index).isEmpty()) {
-                    following.add(";\nALTER TABLE " + name(table.name()) + " ALTER INDEX " + name(index.name())
+                    following.add(";\nALTER TABLE " + spelt(table.name()) + " ALTER INDEX " + spelt(index.name())
                             + " SET (" + String.join(", ", options(index)) + ")");
                 }
             } else {
@@ -100,41 +114,44 @@ public final class DefinitionText {
                         || !index.key().nullable().isEmpty()
                         || table.index(index.name() + TableKeys.SIBLING).isPresent();
                 if (TableKeys.condition(index.key(), rules.packed()) != null) {
-                    following.add(";\nCREATE INDEX " + name(index.name()) + " ON " + name(table.name()) + body(index));
+                    following.add(
+                            ";\nCREATE INDEX " + spelt(index.name()) + " ON " + spelt(table.name()) + body(index));
                 } else {
-                    parts.add(isSql ? "INDEX " + name(index.name()) + body(index) : index(index));
+                    parts.add(isSql ? "INDEX " + spelt(index.name()) + body(index) : index(index));
                 }
             }
         }
         if (!TableTraits.checksForeignKeys(table)) {
-            following.add(";\nALTER TABLE " + name(table.name()) + " DISABLE TRIGGER ALL");
+            following.add(";\nALTER TABLE " + spelt(table.name()) + " DISABLE TRIGGER ALL");
         }
-        String name = name(table.name(), NameCase.parse(table.tags().get(NameCase.TAG)));
+        String name = NameCase.parse(table.tags().get(NameCase.TAG)) == NameCase.SENSITIVE
+                ? quoted(table.name())
+                : spelt(table.name());
         return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
                 + String.join("", following);
     }
 
     private List<String> sqlColumns() {
         List<String> parts = new ArrayList<>();
-        table.columns().forEach(column -> parts.add(name(column.name()) + " " + type(column)));
+        table.columns().forEach(column -> parts.add(spelt(column.name()) + " " + type(column)));
         List<String> key = TableKeys.primaryKey(table, rules);
         if (!key.isEmpty()) {
             parts.add((table.tags().containsKey(TableTraits.KEY_NAME_TAG)
-                            ? "CONSTRAINT " + name(TableKeys.keyName(table)) + " "
+                            ? "CONSTRAINT " + spelt(TableKeys.keyName(table)) + " "
                             : "")
                     + "PRIMARY KEY " + names(key));
         }
         return parts;
     }
 
-    private static String names(List<String> columns) {
-        return columns.stream().map(DefinitionText::name).collect(Collectors.joining(", ", "(", ")"));
+    private String names(List<String> columns) {
+        return columns.stream().map(this::spelt).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private static String constraint(TableConstraint constraint) {
+    private String constraint(TableConstraint constraint) {
         String rule;
         if (constraint instanceof TableConstraint.ForeignKey key) {
-            rule = "FOREIGN KEY " + names(key.columns()) + " REFERENCES " + name(key.parent()) + " "
+            rule = "FOREIGN KEY " + names(key.columns()) + " REFERENCES " + spelt(key.parent()) + " "
                     + names(key.referenced()) + (key.matchesFull() ? " MATCH FULL" : "")
                     + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
                     + (key.isDeferrable() ? " " + key.timing().words() : "");
@@ -143,7 +160,7 @@ public final class DefinitionText {
                     ? "UNIQUE" + nulls(unique) + " (" + String.join(", ", unique.parts()) + ")"
                     : "CHECK (" + ((TableConstraint.Check) constraint).condition() + ")";
         }
-        return "CONSTRAINT " + name(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
+        return "CONSTRAINT " + spelt(constraint.name()) + " " + rule + (constraint.isEnforced() ? "" : " NOT ENFORCED");
     }
 
     private static String nulls(TableConstraint.Unique unique) {
@@ -175,7 +192,7 @@ public final class DefinitionText {
         table.key().attributes().forEach(key -> parts.add(key(key, table.key())));
         table.columns().stream()
                 .filter(column -> !table.key().contains(column.name()))
-                .forEach(column -> parts.add(name(column.name()) + " " + type(column)));
+                .forEach(column -> parts.add(spelt(column.name()) + " " + type(column)));
         return parts;
     }
 
@@ -237,23 +254,23 @@ public final class DefinitionText {
             if (!isImplied) {
                 columns.add(
                         isDeclared(attribute.name())
-                                ? name(attribute.name()) + role(attribute, index.key())
+                                ? spelt(attribute.name()) + role(attribute, index.key())
                                 : key(attribute, index.key()));
             }
         }
-        return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + name(index.name()) + " ("
+        return (index.isGlobal() ? "GLOBAL INDEX " : "LOCAL INDEX ") + spelt(index.name()) + " ("
                 + String.join(", ", columns) + ") PROJECTION " + projection(index.projection())
                 + (index.isGlobal() ? with(options(index)) : "");
     }
 
-    private static String projection(IndexProjection projection) {
+    private String projection(IndexProjection projection) {
         return switch (projection.kind()) {
             case ALL -> "ALL";
             case KEYS_ONLY -> "KEYS";
             case INCLUDE ->
                 projection.included().stream()
                         .sorted()
-                        .map(DefinitionText::name)
+                        .map(this::spelt)
                         .collect(Collectors.joining(", ", "INCLUDE (", ")"));
         };
     }
@@ -267,7 +284,7 @@ public final class DefinitionText {
                         ? columns.get(column.name()).typeText() + byDefault(column)
                         : type(column))
                 .orElse(SqlType.of(attribute.type()).sqlName());
-        return name(attribute.name()) + " " + type + role(attribute, schema);
+        return spelt(attribute.name()) + " " + type + role(attribute, schema);
     }
 
     private String type(ColumnDefinition column) {

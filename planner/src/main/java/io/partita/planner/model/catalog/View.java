@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -34,7 +35,7 @@ public record View(
         implements Named {
 
     /** Begins the text of a query that was written in the dialect {@code postgresql}. */
-    private static final String POSTGRESQL = "/* postgresql */ ";
+    static final String POSTGRESQL = "/* postgresql */ ";
 
     public View {
         columns = List.copyOf(columns);
@@ -68,7 +69,9 @@ public record View(
     public String statement() {
         String names = columns.isEmpty()
                 ? ""
-                : columns.stream().map(DefinitionText::name).collect(Collectors.joining(", ", " (", ")"));
+                : columns.stream()
+                        .map(column -> RuleText.ofName(column, dialect()))
+                        .collect(Collectors.joining(", ", " (", ")"));
         return "CREATE VIEW " + DefinitionText.name(name, nameCase) + names + " AS " + query;
     }
 

@@ -36,6 +36,9 @@ public final class ViewTable {
     private static final String TABLE_AFTER = "table_after";
     private static final String MARK_AFTER = "mark_after";
 
+    /** Stands for {@link View#POSTGRESQL} in the store. It is no SQL, so a driver that lacks the dialect refuses the view and gives it no other meaning. */
+    private static final String STORED_POSTGRESQL = "DIALECT postgresql: ";
+
     private ViewTable() {}
 
     /**
@@ -88,7 +91,7 @@ public final class ViewTable {
      * @return false if another client has replaced or dropped it, or has taken the name
      */
     public static boolean rename(ItemStore store, View view, View renamed) {
-        AttributeValue query = AttributeValue.of(view.query());
+        AttributeValue query = storedQuery(view);
         Condition unchanged = new Condition.Or(List.of(
                 Condition.equal(Path.of(QUERY), query),
                 Condition.equal(new Path(SUCCESSOR, List.of(new Path.Name(QUERY))), query)));
@@ -115,7 +118,7 @@ public final class ViewTable {
                 COLUMNS,
                 list(view.columns()),
                 QUERY,
-                AttributeValue.of(view.query()),
+                storedQuery(view),
                 TABLES,
                 list(view.tables()),
                 MADE_AT,
@@ -137,6 +140,14 @@ public final class ViewTable {
         return Item.of(attributes);
     }
 
+    private static AttributeValue storedQuery(View view) {
+        return AttributeValue.of(withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL));
+    }
+
+    private static String withPrefix(String text, String former, String other) {
+        return text.startsWith(former) ? other + text.substring(former.length()) : text;
+    }
+
     private static void putText(Map<String, AttributeValue> attributes, String name, @Nullable String text) {
         if (text != null && !text.isEmpty()) {
             attributes.put(name, AttributeValue.of(text));
@@ -155,7 +166,7 @@ public final class ViewTable {
                         name.value(),
                         nameCase(item),
                         names(item.get(COLUMNS)),
-                        query.value(),
+                        withPrefix(query.value(), STORED_POSTGRESQL, View.POSTGRESQL),
                         names(item.get(TABLES)),
                         madeAt(item),
                         item.get(FAULT) == null ? null : text(item, FAULT),

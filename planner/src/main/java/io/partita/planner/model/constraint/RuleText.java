@@ -9,6 +9,8 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -36,6 +38,14 @@ public final class RuleText {
         return PLAIN.matcher(name).matches() && !RESERVED.contains(name.toUpperCase(Locale.ROOT))
                 ? name
                 : '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    /** A name as a statement in a dialect must give it to a new object, so that it keeps its case. */
+    public static String ofName(String name, SessionOptions.Dialect dialect) {
+        boolean wouldFold = dialect.has(Meaning.POSTGRESQL_NAMES)
+                && PLAIN.matcher(name).matches()
+                && !name.equals(name.toLowerCase(Locale.ROOT));
+        return wouldFold ? '"' + name + '"' : ofName(name);
     }
 
     /**

@@ -58,7 +58,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
                 .map(Identifier::text)
                 .orElseGet(() -> label(output.expression()));
         if (output.alias().isEmpty() && draft.edits.touch(output.position())) {
-            draft.edits.append(output.position(), " AS " + RuleText.ofName(label));
+            draft.edits.append(output.position(), " AS " + RuleText.ofName(label, draft.dialect));
         }
         return TracedColumn.fixed(label);
     }

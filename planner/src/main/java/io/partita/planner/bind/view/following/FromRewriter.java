@@ -134,7 +134,7 @@ final class FromRewriter {
                 .filter(column -> !column.isDropped())
                 .map(column -> RuleText.ofName(column.after().text())
                         + (column.isRenamed()
-                                ? " AS " + RuleText.ofName(column.before().text())
+                                ? " AS " + RuleText.ofName(column.before().text(), draft.dialect)
                                 : ""))
                 .collect(Collectors.joining(", "));
         Matcher schema = SCHEMA.matcher(draft.edits.original()).region(0, table.offset());

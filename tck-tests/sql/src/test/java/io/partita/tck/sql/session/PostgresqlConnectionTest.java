@@ -108,6 +108,29 @@ class PostgresqlConnectionTest {
     }
 
     @Test
+    void aShownDefinitionKeepsTheCaseOfItsNames() throws SQLException {
+        String definition = rows(statement.executeQuery("SHOW CREATE TABLE notes"), "statement")
+                .get(0);
+        statement.execute("DROP TABLE notes");
+        statement.execute(definition);
+
+        assertThat(rows(connection.getMetaData().getColumns(null, null, "notes", "%"), "COLUMN_NAME"))
+                .containsExactly("id", "body", "Price", "seen");
+    }
+
+    @Test
+    void aViewIsStoredAsNoQueryThatAnOlderDriverCouldRead() throws SQLException {
+        statement.execute("CREATE VIEW halves AS SELECT 7 / 2 AS half");
+        statement.execute("ALTER VIEW halves RENAME TO parts");
+        String stored = rows(statement.executeQuery("SELECT * FROM partita_views"), "query")
+                .get(0);
+
+        refused("42601", () -> statement.execute(stored));
+        assertThat(rows(statement.executeQuery("SELECT half FROM parts"), "half"))
+                .containsExactly("3");
+    }
+
+    @Test
     void theReportedUrlOpensTheSameDatabaseInTheSameDialect() throws SQLException {
         try (Connection other =
                 DriverManager.getConnection(connection.getMetaData().getURL())) {
