@@ -15,12 +15,18 @@ options {
 // except in CHANGES(table) SINCE time FOLLOW. RESTORE_TIME is the TIMESTAMP of RESTORE ... AT TIMESTAMP, unless a text follows.
 // UPDATE_FROM is the FROM that begins a statement with SET or REMOVE, and WRITE_WITH the WITH that begins a write.
 // MERGE_KEY is the KEY of MERGE INTO t KEY (a), NEXT_VALUE the NEXT of NEXT VALUE FOR, and ARRAY_BRACKETS the [] of a type.
+// Those from SIMILAR_TO to FIELDS_TO are given by ExpressionWords.
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
     COPY,
+    SIMILAR_TO,
+    OVERLAPS,
+    ARGUMENT_NAME,
+    TYPE_OF_TEXT,
+    FIELDS_TO,
     LIMIT_OPEN,
     INTERVAL_TEXT,
     LOCK_FOR,

@@ -273,6 +273,7 @@ test
         | (ANY | SOME | ALL) (QUERY_OPEN query RPAREN | LPAREN arithmetic RPAREN)
     )
     | MATCHES arithmetic
+    | OVERLAPS parenthesized
     | IS NOT? (NULL | MISSING | TRUE | FALSE | DISTINCT FROM arithmetic | typeName)
     | NOT? (in | between | like)
     ;
@@ -293,7 +294,7 @@ between
     ;
 
 like
-    : (LIKE | ILIKE) arithmetic (ESCAPE arithmetic | LBRACE ESCAPE arithmetic RBRACE)?
+    : (LIKE | ILIKE | SIMILAR_TO) arithmetic (ESCAPE arithmetic | LBRACE ESCAPE arithmetic RBRACE)?
     ;
 
 // The tree builder groups by precedence: * / % before + - before ||.
@@ -369,8 +370,9 @@ literal
     | NULL
     | MISSING
     | (DATE | TIME | TIMESTAMP | ZONED_TIMESTAMP) STRING
-    | INTERVAL (STRING | INTEGER) temporalField
+    | INTERVAL (STRING | INTEGER) first=temporalField (FIELDS_TO last=temporalField)?
     | INTERVAL_TEXT STRING
+    | TYPE_OF_TEXT STRING
     ;
 
 temporalField
@@ -409,7 +411,7 @@ arguments
 
 argumentList
     : STAR
-    | ((DISTINCT | ALL)? expressions (orderBy | TO unit=identifier)?)?
+    | ((DISTINCT | ALL)? ARGUMENT_NAME? expression (COMMA ARGUMENT_NAME? expression)* (orderBy | TO unit=identifier)?)?
     ;
 
 withinGroup

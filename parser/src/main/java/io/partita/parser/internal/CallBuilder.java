@@ -43,7 +43,9 @@ final class CallBuilder {
                 isPlain ? builders.names().name(name) : new Identifier("DATE_TRUNC", false, source.position(name)),
                 list != null && list.DISTINCT() != null,
                 list != null && list.STAR() != null,
-                isPlain ? arguments(arguments) : unitAndTime(name, arguments),
+                isPlain
+                        ? NamedArguments.inOrder(source, name, list, arguments(arguments))
+                        : unitAndTime(name, arguments),
                 order(arguments),
                 Optional.ofNullable(arguments.filter())
                         .map(filter -> expression(filter.where().expression())),
@@ -72,7 +74,9 @@ final class CallBuilder {
         if (context.query() != null) {
             return List.of(onlyQuery(context.query()));
         }
-        return builders.expressions().optional(context.argumentList().expressions());
+        return context.argumentList().expression().stream()
+                .map(this::expression)
+                .toList();
     }
 
     /** The query of {@code f((SELECT 1))}: the outer parenthesis is the call's, the inner one the subquery's. */

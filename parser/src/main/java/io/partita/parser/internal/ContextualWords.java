@@ -253,7 +253,7 @@ final class ContextualWords {
         return text ? PartitaLexer.INTERVAL_TEXT : PartitaLexer.IDENTIFIER;
     }
 
-    private static boolean isField(int type) {
+    static boolean isField(int type) {
         return switch (type) {
             case PartitaLexer.YEAR,
                     PartitaLexer.QUARTER,

@@ -66,6 +66,9 @@ final class ExpectationNames {
     }
 
     private void kinds() {
+        // Forms that few people mean are no advice.
+        List.of(PartitaLexer.ARGUMENT_NAME, PartitaLexer.FIELDS_TO, PartitaLexer.SIMILAR_TO, PartitaLexer.SEARCH)
+                .forEach(rest::remove);
         boolean operator = rest.contains(PartitaLexer.SLASH);
         if (operator) {
             kind("an operator", 30, OPERATOR);

@@ -74,11 +74,13 @@ final class ForeignSpellings {
                 default -> {}
             }
         }
+        ExpressionWords words = new ExpressionWords(tokens, dropped);
         boolean isDefinition = DEFINING.contains(tokens.type(0))
                 || (tokens.type(0) == PartitaLexer.SET && tokens.type(1) == PartitaLexer.CONSTRAINTS);
         for (int at = 0; at < tokens.size(); at++) {
             int type = tokens.type(at);
             isDefinition &= type != PartitaLexer.SELECT;
+            words.resolve(at, isDefinition);
             if (type == PartitaLexer.DOT) {
                 dropSchema(at, isDefinition || namesSchema || followsCast(at - 1));
             } else if (isDefinition && type == PartitaLexer.IDENTIFIER && isArraySuffix(at)) {

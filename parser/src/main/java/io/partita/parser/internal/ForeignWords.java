@@ -19,9 +19,10 @@ final class ForeignWords {
 
     private static final Map<String, String> ANYWHERE = advice(new String[][] {
         {LIMIT, "TOP", "ROWNUM"},
-        {PATTERN, "RLIKE", "REGEXP", "SIMILAR", "GLOB", "MATCHES"},
+        {PATTERN, "RLIKE", "REGEXP", "GLOB", "MATCHES"},
         {"Whether a text or a set holds a value is written contains(name, value).", "CONTAINS"},
         {"How a text begins is asked by begins_with(name, 'a').", "STARTS", "STARTSWITH", "BEGINS"},
+        {"Text is compared by its bytes, as with COLLATE \"C\"; to ignore case, use LOWER or CITEXT.", "COLLATE"},
         {"Written IS NULL.", "ISNULL"},
         {"Written IS NOT NULL.", "NOTNULL"},
         {"The difference of two queries is written EXCEPT.", "MINUS"},

@@ -79,6 +79,13 @@ final class LiteralBuilder {
                         new Identifier("TO_TIMESTAMP_TZ", false, source.position(context.start)),
                         List.of(new TemporalLiteral(TemporalKind.TIMESTAMP, instant(secondText(context)), position)),
                         position);
+            case PartitaParser.TYPE_OF_TEXT ->
+                new Expression.Cast(
+                        new StringLiteral(secondText(context), source.position(context.stop)),
+                        new TypeName(
+                                Words.upperCase(source.text(context.start)), List.of(), source.position(context.start)),
+                        false,
+                        position);
             case PartitaParser.INTERVAL, PartitaParser.INTERVAL_TEXT -> interval(context, position);
             default ->
                 new TemporalLiteral(
@@ -93,12 +100,25 @@ final class LiteralBuilder {
     }
 
     private IntervalLiteral interval(PartitaParser.LiteralContext context, Position position) {
-        Optional<TemporalField> field = Optional.ofNullable(context.temporalField())
-                .map(word -> TemporalField.valueOf(ExpectationNames.word(word.start.getType())));
+        Optional<TemporalField> field = Optional.ofNullable(context.first).map(LiteralBuilder::field);
         String text = context.INTEGER() == null
                 ? secondText(context)
                 : source.text(context.INTEGER().getSymbol());
+        if (context.last != null) {
+            return new IntervalLiteral(
+                    IntervalFields.withUnits(text, field.orElseThrow(), field(context.last))
+                            .orElseThrow(
+                                    () -> source.failure(
+                                            position,
+                                            "the text needs a number for each field, as in '1-6' YEAR TO MONTH or '1 02:30' DAY TO MINUTE")),
+                    Optional.empty(),
+                    position);
+        }
         return new IntervalLiteral(text, field, position);
+    }
+
+    private static TemporalField field(PartitaParser.TemporalFieldContext word) {
+        return TemporalField.valueOf(ExpectationNames.word(word.start.getType()));
     }
 
     NumberLiteral number(Token token) {

@@ -157,6 +157,8 @@ final class NestingLevel {
                 || type == PartitaLexer.IS
                 || type == PartitaLexer.IN
                 || type == PartitaLexer.LIKE
+                || type == PartitaLexer.SIMILAR_TO
+                || type == PartitaLexer.OVERLAPS
                 || type == PartitaLexer.ILIKE;
     }
 }

@@ -24,6 +24,7 @@ import io.partita.parser.syntax.TypeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,9 @@ final class PredicateBuilder {
         }
         if (context.start.getType() == PartitaParser.MATCHES) {
             return matches(tested, context, position);
+        }
+        if (context.start.getType() == PartitaParser.OVERLAPS) {
+            return overlaps(tested, context, position);
         }
         if (context.start.getType() == PartitaParser.IS) {
             return is(tested, context, context.NOT() != null, position);
@@ -99,8 +103,27 @@ final class PredicateBuilder {
         return new Between(tested, low, arithmetic(context.arithmetic(1)), symmetric, negated, position);
     }
 
-    private Like like(Expression tested, PartitaParser.LikeContext context, boolean negated, Position position) {
+    private Expression overlaps(Expression tested, PartitaParser.TestContext context, Position position) {
+        List<Expression> second = builders.expressions().separated(context.parenthesized(), 1);
+        if (!(tested instanceof Expression.RowValue first) || first.elements().size() != 2 || second.size() != 2) {
+            throw source.failure(context.start, "OVERLAPS compares two periods: (start, end) OVERLAPS (start, end)");
+        }
+        return FunctionCall.of(
+                new Identifier("PERIODS_OVERLAP", false, position),
+                Stream.concat(first.elements().stream(), second.stream()).toList(),
+                position);
+    }
+
+    private Expression like(Expression tested, PartitaParser.LikeContext context, boolean negated, Position position) {
         Optional<Expression> escape = Optional.ofNullable(context.arithmetic(1)).map(this::arithmetic);
+        if (context.SIMILAR_TO() != null) {
+            Expression call = FunctionCall.of(
+                    new Identifier("SIMILAR_TO", false, position),
+                    Stream.concat(Stream.of(tested, arithmetic(context.arithmetic(0))), escape.stream())
+                            .toList(),
+                    position);
+            return negated ? new Not(call, position) : call;
+        }
         boolean ignoringCase = context.ILIKE() != null;
         return new Like(tested, arithmetic(context.arithmetic(0)), escape, ignoringCase, negated, position);
     }

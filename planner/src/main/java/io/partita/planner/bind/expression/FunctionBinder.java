@@ -49,6 +49,8 @@ public final class FunctionBinder {
         Scalar drawn = drawn(call);
         if (drawn != null) {
             return drawn;
+        } else if (OverlapBinder.binds(call)) {
+            return new OverlapBinder(expressions, call.position()).bind(call.arguments());
         }
         String name = call.name().text();
         NamedFunction named = FunctionLibrary.find(TimeBinder.function(call));
@@ -267,6 +269,9 @@ public final class FunctionBinder {
     }
 
     private Scalar call(LibraryFunction function, List<Expression> arguments, List<Scalar> bound) {
+        if (function.symbol().equals("TO_CHAR") && expressions.types().of(bound.get(0)) == SqlType.INTERVAL) {
+            return call("INTERVAL_TO_CHAR", arguments, bound);
+        }
         List<Scalar> operands = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
             operands.add(argument(function.signature(), i, arguments.get(i), bound.get(i)));

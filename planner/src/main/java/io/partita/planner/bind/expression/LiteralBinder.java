@@ -9,8 +9,10 @@ import io.partita.parser.syntax.Expression.SetLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -40,8 +42,12 @@ final class LiteralBinder {
     /** {@code DATE '2024-05-01'}: the text as it is stored. */
     Scalar temporal(Expression.TemporalLiteral literal) {
         SqlType type = SqlType.valueOf(literal.kind().name());
+        if (SpelledTimes.readsClock(literal.text())) {
+            return Conversions.castOf(new Scalar.Constant(AttributeValue.of(literal.text())), type);
+        }
         try {
-            return new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(literal.text(), type)), type);
+            return new Scalar.Constant(
+                    AttributeValue.of(StoredTimeText.convert(SpelledTimes.inIso(literal.text()), type)), type);
         } catch (QueryException refused) {
             throw BindingRefusals.at(refused, literal.position());
         }

@@ -12,8 +12,10 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.TimeParts;
 import io.partita.planner.model.function.TimeUnit;
 import io.partita.planner.model.interval.IntervalText;
@@ -72,6 +74,9 @@ final class TimeBinder {
     /** The name of the function that a call means. */
     static String function(FunctionCall call) {
         String name = call.name().text();
+        if (name.equalsIgnoreCase("DECODE") && call.arguments().size() == 2) {
+            return "DECODE_BYTES";
+        }
         return name.equalsIgnoreCase("DATE_TRUNC") && call.arguments().size() == 3 ? "TRUNC_IN_ZONE" : name;
     }
 
@@ -150,6 +155,10 @@ final class TimeBinder {
             return inDays(minus ? "DATE_SUB" : "DATE_ADD", sum.right(), right, sum.left(), left);
         } else if (mayBeNumber(leftType) && rightType == SqlType.DATE && !minus) {
             return inDays("DATE_ADD", sum.left(), left, sum.right(), right);
+        } else if (!minus && List.of(leftType, rightType).containsAll(List.of(SqlType.DATE, SqlType.TIME))) {
+            boolean isDateFirst = leftType == SqlType.DATE;
+            return IntervalOperator.SHIFT_TIMESTAMP.of(
+                    Conversions.castOf(isDateFirst ? left : right, SqlType.TIMESTAMP), isDateFirst ? right : left);
         } else if (leftType.isTemporal() && rightType.isTemporal()) {
             if (minus) {
                 return functions.call("INTERVAL_BETWEEN", List.of(sum.right(), sum.left()), List.of(right, left));

@@ -316,7 +316,7 @@ final class GroupBinder {
             case ARRAY_AGG -> SqlType.LIST;
             case EVERY, SOME -> SqlType.BOOLEAN;
             case MIN, MAX -> types.of(TimeComparison.unsorted(operands.get(0)));
-            case ANY_VALUE, SINGLE_VALUE, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
+            case ANY_VALUE, SINGLE_VALUE, BIT_AND, BIT_OR, BIT_XOR, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
         };
     }
 

@@ -69,7 +69,15 @@ record RecursionTraces(Query.CommonTable table, List<Identifier> columns) {
                 step.qualify(),
                 step.position());
         Query.QueryBody body = new Query.SetOperation(
-                union.operator(), union.all(), over(first, union.left()), over(next, traced), union.position());
+                union.operator(),
+                union.all(),
+                over(first, union.left(), columns),
+                over(
+                        next,
+                        traced,
+                        Stream.concat(columns.stream(), table.traces().stream().map(Trace::column))
+                                .toList()),
+                union.position());
         return new Query.CommonTable(table.name(), List.of(), table.query().with(body), table.materialized(), at());
     }
 
@@ -112,9 +120,8 @@ record RecursionTraces(Query.CommonTable table, List<Identifier> columns) {
                 : Optional.empty();
     }
 
-    private Select over(List<SelectItem> items, Query.QueryBody rows) {
-        return Select.of(
-                items, new Relation.Derived(Query.of(rows), Optional.empty(), columns, at()), Optional.empty());
+    private Select over(List<SelectItem> items, Query.QueryBody rows, List<Identifier> names) {
+        return Select.of(items, new Relation.Derived(Query.of(rows), Optional.empty(), names, at()), Optional.empty());
     }
 
     private Stream<Expression> keys(Trace trace) {

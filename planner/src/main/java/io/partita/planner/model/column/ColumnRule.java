@@ -9,6 +9,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Execution.Warning;
@@ -145,7 +146,7 @@ public final class ColumnRule {
      * @throws QueryException if the column does not take the value
      */
     public @Nullable AttributeValue assign(AttributeValue value, Arguments arguments) {
-        AttributeValue typed = typed(value, arguments);
+        AttributeValue typed = typed(isOfSqlTable ? SpelledTimes.read(value, type, arguments) : value, arguments);
         try {
             return enumType == null || typed == null ? typed : enumType.require(typed);
         } catch (QueryException noLabel) {

@@ -46,6 +46,9 @@ public enum AggregateFunction implements WindowFunction {
     REGR_R2,
     EVERY,
     SOME,
+    BIT_AND,
+    BIT_OR,
+    BIT_XOR,
     ANY_VALUE,
     /** The only value of a scalar subquery; more than one row is an error (SQLSTATE 21000). */
     SINGLE_VALUE,
@@ -75,7 +78,8 @@ public enum AggregateFunction implements WindowFunction {
     /** Returns the types that the first operand may have; empty if it may have any. */
     public List<AttributeType> operandTypes() {
         return switch (this) {
-            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT -> List.of(AttributeType.N);
+            case SUM, AVG, STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP, PERCENTILE_CONT, BIT_AND, BIT_OR, BIT_XOR ->
+                List.of(AttributeType.N);
             case EVERY, SOME -> List.of(AttributeType.BOOL);
             case LISTAGG -> List.of(AttributeType.S, AttributeType.N);
             default -> takesPairs() ? List.of(AttributeType.N) : List.of();

@@ -40,6 +40,10 @@ public final class Conversions {
             return value;
         }
         SqlType type = SqlType.valueOf(name(operands.get(1)));
+        return cast(SpelledTimes.read(value, type, arguments), type, operands, arguments);
+    }
+
+    private static AttributeValue cast(AttributeValue value, SqlType type, List<Scalar> operands, Arguments arguments) {
         if (type == SqlType.DOUBLE) {
             return Arithmetic.number(TypeBounds.floating(number(value, type), operands.size() > 2));
         } else if (type == SqlType.INTEGER && operands.size() > 2) {
@@ -75,10 +79,8 @@ public final class Conversions {
         if (!Truth.isKnown(value)) {
             return value;
         }
-        List<Scalar> known = new ArrayList<>(operands);
-        known.set(0, new Scalar.Constant(value));
         try {
-            return cast(known, row, arguments);
+            return cast(value, SqlType.valueOf(name(operands.get(1))), operands, arguments);
         } catch (QueryException unfit) {
             return Truth.UNKNOWN;
         }

@@ -118,6 +118,11 @@ final class DateTemplate {
             } else if (pattern.startsWith("FM", at) || pattern.startsWith("fm", at)) {
                 trimmed = true;
                 at += 2;
+            } else if (pattern.regionMatches(true, at, "TH", 0, 2)
+                    && !filled.isEmpty()
+                    && Character.isDigit(filled.charAt(filled.length() - 1))) {
+                filled.append(cased(ordinalSuffix(filled), pattern.substring(at, at + 2)));
+                at += 2;
             } else if (Character.isLetter(sign)) {
                 String name = name(pattern, at);
                 filled.append(part(PARTS.get(name), pattern.substring(at, at + name.length()), moment, trimmed));
@@ -129,6 +134,18 @@ final class DateTemplate {
             }
         }
         return filled.toString();
+    }
+
+    private static String ordinalSuffix(CharSequence digits) {
+        int last = digits.length() - 1;
+        return last > 0 && digits.charAt(last - 1) == '1'
+                ? "th"
+                : switch (digits.charAt(last)) {
+                    case '1' -> "st";
+                    case '2' -> "nd";
+                    case '3' -> "rd";
+                    default -> "th";
+                };
     }
 
     /** Returns the place behind the closing quote. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 public final class FunctionLibrary {
     private static final List<NamedFunction> FUNCTIONS = Stream.of(
                     StringFunctions.ALL,
+                    FormatFunctions.ALL,
+                    BinaryFunctions.ALL,
                     NumberFunctions.ALL,
                     TimeFunctions.ALL,
                     DocumentFunctions.ALL,

@@ -10,6 +10,9 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.TextLength;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -88,9 +91,78 @@ final class Patterns {
         return part == null ? AttributeValue.nullValue() : AttributeValue.of(part);
     }
 
-    private static Matcher matcher(Inputs in, String flags) {
+    static AttributeValue groups(Inputs in) {
+        Matcher matcher = matcher(in, in.text(2, ""));
+        return matcher.find() ? groups(matcher) : AttributeValue.nullValue();
+    }
+
+    /** A pattern without groups has the whole match as its one. */
+    private static AttributeValue groups(Matcher match) {
+        return AttributeValue.of(IntStream.rangeClosed(Math.min(1, match.groupCount()), match.groupCount())
+                .mapToObj(match::group)
+                .map(group -> group == null ? AttributeValue.nullValue() : AttributeValue.of(group))
+                .toList());
+    }
+
+    /** The groups of the first match, or of each with the flag g. */
+    static AttributeValue matches(Inputs in) {
+        String flags = in.text(2, "");
+        Matcher matcher = matcher(in, flags.replace("g", ""));
+        List<AttributeValue> all = new ArrayList<>();
+        for (long size = 0; (all.isEmpty() || flags.contains("g")) && matcher.find(); all.add(groups(matcher))) {
+            size += (matcher.groupCount() + 1L) * (matcher.end() - matcher.start() + 1);
+            TextLength.require(size);
+        }
+        return AttributeValue.of(all);
+    }
+
+    /** An empty match counts neither at an end of the text nor right after another match. */
+    static AttributeValue split(Inputs in) {
         String text = in.text(0);
-        String pattern = in.text(1);
+        List<AttributeValue> pieces = new ArrayList<>();
+        int begin = 0;
+        for (Matcher matcher = matcher(in, in.text(2, "")); matcher.find(); ) {
+            if (matcher.start() < text.length() && matcher.end() > begin) {
+                pieces.add(AttributeValue.of(text.substring(begin, matcher.start())));
+                begin = matcher.end();
+            }
+        }
+        pieces.add(AttributeValue.of(text.substring(begin)));
+        return AttributeValue.of(pieces);
+    }
+
+    static AttributeValue similar(Inputs in) {
+        String escape = in.text(2, "\\");
+        if (escape.length() > 1) {
+            throw new QueryException(QueryErrorCode.INVALID_VALUE, "ESCAPE takes one character");
+        }
+        String written = in.text(1);
+        StringBuilder pattern = new StringBuilder();
+        int brackets = 0;
+        for (int i = 0; i < written.length(); i++) {
+            char sign = written.charAt(i);
+            if (escape.indexOf(sign) == 0 && i + 1 < written.length()) {
+                pattern.append('\\').append(written.charAt(++i));
+                continue;
+            }
+            brackets = Math.max(0, brackets + (sign == '[' ? 1 : sign == ']' ? -1 : 0));
+            pattern.append(
+                    switch (brackets > 0 && sign != '\\' ? ' ' : sign) {
+                        case '%' -> ".*";
+                        case '_' -> ".";
+                        case '.', '^', '$', '\\' -> "\\" + sign;
+                        default -> String.valueOf(sign);
+                    });
+        }
+        return AttributeValue.of(matcher(in, pattern.toString(), "s").matches());
+    }
+
+    private static Matcher matcher(Inputs in, String flags) {
+        return matcher(in, in.text(1), flags);
+    }
+
+    private static Matcher matcher(Inputs in, String pattern, String flags) {
+        String text = in.text(0);
         long size = pattern.length() > LONGEST ? pattern.length() : PatternSize.of(pattern);
         if (size > LONGEST || size * text.length() > MOST_STEPS) {
             throw new QueryException(

@@ -118,7 +118,7 @@ final class StringFunctions {
                     "TRANSLATE(text STRING, characters STRING, others STRING) STRING",
                     "with each character replaced by the one at its place, or left out",
                     Letters::translate),
-            strict("MD5(value STRING|BINARY) STRING", "its MD5 hash in 32 hexadecimal digits", Md5::of),
+            strict("MD5(value STRING|BINARY) STRING", "its MD5 hash in 32 hexadecimal digits", BinaryFunctions::md5),
             strict(
                     "REVERSE(text STRING) STRING",
                     "the characters in reverse order",
@@ -190,6 +190,22 @@ final class StringFunctions {
                     "what a regular expression finds first, or NULL",
                     Patterns::first),
             strict(
+                    "REGEXP_MATCH(text STRING, pattern STRING [, flags STRING]) LIST",
+                    "the groups of the first match, or NULL",
+                    Patterns::groups),
+            strict(
+                    "REGEXP_ALL_MATCHES(text STRING, pattern STRING [, flags STRING]) LIST",
+                    "the rows of REGEXP_MATCHES as a list",
+                    Patterns::matches),
+            strict(
+                    "REGEXP_SPLIT_TO_ARRAY(text STRING, pattern STRING [, flags STRING]) LIST",
+                    "the pieces between the matches",
+                    Patterns::split),
+            strict(
+                    "SIMILAR_TO(text STRING, pattern STRING [, escape STRING]) BOOLEAN",
+                    "whether a regular expression with % and _ matches all of it, also text SIMILAR TO pattern",
+                    Patterns::similar),
+            strict(
                     "ASCII(text STRING) BIGINT",
                     "the code point of the first character, or 0",
                     in -> AttributeValue.of(
@@ -203,8 +219,14 @@ final class StringFunctions {
             strict(
                     "HEX(value STRING|BINARY) STRING",
                     "its bytes as hexadecimal digits",
-                    in -> CodePoints.of(Letters.hex(in.value(0))),
-                    "TO_HEX"));
+                    in -> CodePoints.of(Letters.hex(in.value(0)))),
+            strict(
+                    "TO_HEX(value STRING|BINARY|NUMBER) STRING",
+                    "a whole number in small hexadecimal digits; otherwise as HEX",
+                    in -> CodePoints.of(
+                            in.value(0) instanceof AttributeValue.NumberValue number
+                                    ? BinaryFunctions.hexOf(number.value())
+                                    : Letters.hex(in.value(0)))));
 
     private StringFunctions() {}
 

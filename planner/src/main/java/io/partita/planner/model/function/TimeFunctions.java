@@ -18,7 +18,26 @@ final class TimeFunctions {
     static final List<NamedFunction> ALL = List.of(
             now("CURRENT_DATE() DATE", "the day when the statement began", "CURDATE"),
             now("CURRENT_TIME() TIME", "the time of day when the statement began", "CURTIME"),
-            now("CURRENT_TIMESTAMP() TIMESTAMP", "when the statement began", "NOW", "UTC_TIMESTAMP", "LOCALTIMESTAMP"),
+            now(
+                    "CURRENT_TIMESTAMP() TIMESTAMP",
+                    "when the statement began",
+                    "NOW",
+                    "UTC_TIMESTAMP",
+                    "LOCALTIMESTAMP",
+                    "STATEMENT_TIMESTAMP",
+                    "TRANSACTION_TIMESTAMP",
+                    "CLOCK_TIMESTAMP"),
+            strict(
+                    "MAKE_INTERVAL([years NUMBER, months NUMBER, weeks NUMBER, days NUMBER, hours NUMBER, mins NUMBER, secs NUMBER]) INTERVAL",
+                    "their sum; they can be named, as in MAKE_INTERVAL(days => 2)",
+                    Durations::made),
+            strict(
+                    "INTERVAL_TO_CHAR(interval INTERVAL, pattern STRING) STRING",
+                    "an interval as by 'DD HH24:MI:SS', also TO_CHAR(interval, pattern)",
+                    in -> {
+                        Templates.requireLength(in.text(1));
+                        return AttributeValue.of(Durations.fill(in.text(1), in.interval(0)));
+                    }),
             field("YEAR", "the year", ChronoField.YEAR),
             field("QUARTER", "the quarter of the year", IsoFields.QUARTER_OF_YEAR),
             field("MONTH", "the month, 1 to 12", ChronoField.MONTH_OF_YEAR),

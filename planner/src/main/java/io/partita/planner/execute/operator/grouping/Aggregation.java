@@ -17,6 +17,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.type.SqlType;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -153,6 +154,9 @@ public final class Aggregation {
             case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX -> new Extreme(Objects.requireNonNull(extremeOrder()), memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new Variance(function);
             case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2 -> new Covariance(function);
+            case BIT_AND -> new CombinedBits(BigInteger::and);
+            case BIT_OR -> new CombinedBits(BigInteger::or);
+            case BIT_XOR -> new CombinedBits(BigInteger::xor);
             case EVERY, SOME -> new BooleanAggregate(function == AggregateFunction.EVERY);
             case GROUPING -> new FixedValue(AttributeValue.of(0));
             case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
