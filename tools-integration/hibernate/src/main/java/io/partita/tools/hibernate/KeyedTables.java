@@ -1,5 +1,7 @@
 package io.partita.tools.hibernate;
 
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.model.relational.SqlStringGenerationContext;
@@ -15,8 +17,12 @@ import org.hibernate.tool.schema.internal.StandardTableExporter;
  * table orders.
  */
 final class KeyedTables extends StandardTableExporter {
-    KeyedTables(Dialect dialect) {
+    private final boolean foldsNames;
+
+    /** @param foldsNames whether the connection stores unquoted names in lower case */
+    KeyedTables(Dialect dialect, boolean foldsNames) {
         super(dialect);
+        this.foldsNames = foldsNames;
     }
 
     @Override
@@ -50,8 +56,10 @@ final class KeyedTables extends StandardTableExporter {
     }
 
     /** A name that has quotes already does not match, and stays as it is. */
-    private static String withQuotedName(String statement, Table table) {
+    private String withQuotedName(String statement, Table table) {
+        String stored = foldsNames ? table.getName().toLowerCase(Locale.ROOT) : table.getName();
         return statement.replaceFirst(
-                "^(\\w+ \\w+ (?:if exists )?+)(" + Pattern.quote(table.getName()) + ")", "$1\"$2\"");
+                "^(\\w+ \\w+ (?:if exists )?+)" + Pattern.quote(table.getName()),
+                "$1\"" + Matcher.quoteReplacement(stored) + "\"");
     }
 }

@@ -1,6 +1,8 @@
 package io.partita.tools.hibernate;
 
 import jakarta.persistence.TemporalType;
+import java.sql.DatabaseMetaData;
+import java.sql.SQLException;
 import java.util.regex.Pattern;
 import org.hibernate.LockOptions;
 import org.hibernate.boot.model.FunctionContributions;
@@ -16,6 +18,8 @@ import org.hibernate.dialect.pagination.OffsetFetchLimitHandler;
 import org.hibernate.dialect.sequence.SequenceSupport;
 import org.hibernate.dialect.unique.CreateTableUniqueDelegate;
 import org.hibernate.dialect.unique.UniqueDelegate;
+import org.hibernate.engine.jdbc.env.spi.IdentifierHelper;
+import org.hibernate.engine.jdbc.env.spi.IdentifierHelperBuilder;
 import org.hibernate.engine.jdbc.env.spi.NameQualifierSupport;
 import org.hibernate.exception.LockAcquisitionException;
 import org.hibernate.exception.LockTimeoutException;
@@ -48,6 +52,8 @@ public final class PartitaDialect extends Dialect {
 
     private static final Pattern CONSTRAINT = Pattern.compile("(?:constraint|foreign key) \"([^\"]+)\"");
 
+    private boolean foldsNames;
+
     public PartitaDialect() {
         super(DatabaseVersion.make(0, 1));
     }
@@ -55,6 +61,14 @@ public final class PartitaDialect extends Dialect {
     /** Returns the supertype, so that the JVM loads this class only for Partita: it need not fit every Hibernate. */
     static Dialect create() {
         return new PartitaDialect();
+    }
+
+    /** Hibernate calls this at its start, also where the application names the dialect. */
+    @Override
+    public IdentifierHelper buildIdentifierHelper(IdentifierHelperBuilder builder, DatabaseMetaData metadata)
+            throws SQLException {
+        foldsNames = metadata != null && metadata.storesLowerCaseIdentifiers();
+        return super.buildIdentifierHelper(builder, metadata);
     }
 
     @Override
@@ -199,7 +213,7 @@ public final class PartitaDialect extends Dialect {
 
     @Override
     public Exporter<Table> getTableExporter() {
-        return new KeyedTables(this);
+        return new KeyedTables(this, foldsNames);
     }
 
     @Override

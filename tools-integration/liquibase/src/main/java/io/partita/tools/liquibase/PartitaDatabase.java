@@ -45,6 +45,17 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         super.setConnection(connection);
     }
 
+    /** Liquibase would take the catalog of the dialect postgresql for its schema, and the other way round. */
+    @Override
+    protected @Nullable String getConnectionCatalogName() {
+        return null;
+    }
+
+    @Override
+    public @Nullable String getJdbcCatalogName(CatalogAndSchema schema) {
+        return isPostgresql ? null : super.getJdbcCatalogName(schema);
+    }
+
     /** What the attribute {@code dbms} of a changelog is compared with. */
     @Override
     public String getShortName() {
@@ -176,9 +187,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     public void dropDatabaseObjects(CatalogAndSchema schema, SnapshotControl control) throws LiquibaseException {
         for (String name :
                 Arrays.asList(schema.getSchemaName(), schema.getCatalogName(), defaultSchemaName, defaultCatalogName)) {
-            if (name != null
-                    && !name.isBlank()
-                    && !(isPostgresql && (name.equals("public") || name.equals("partita")))) {
+            if (name != null && !name.isBlank() && !(isPostgresql && name.equals("public"))) {
                 throw new DatabaseException(noSchema(name));
             }
         }
