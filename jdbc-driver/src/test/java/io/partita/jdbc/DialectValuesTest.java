@@ -31,6 +31,17 @@ class DialectValuesTest {
     }
 
     @Test
+    void aRealHasTheDigitsOfAFloat() throws SQLException {
+        try (Connection connection = DriverManager.getConnection(URL);
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE lands (life REAL, area REAL)");
+            ResultSet row = statement.executeQuery("INSERT INTO lands VALUES (78.400002, 1246700) RETURNING *");
+            assertThat(row.next()).isTrue();
+            assertThat(List.of(row.getString(1), row.getString(2))).containsExactly("78.4", "1.2467e+06");
+        }
+    }
+
+    @Test
     void aParameterDividesAsItWasBound() throws SQLException {
         try (Connection connection = DriverManager.getConnection(URL);
                 PreparedStatement half = connection.prepareStatement("SELECT 7 / ?")) {

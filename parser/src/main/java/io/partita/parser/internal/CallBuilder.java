@@ -44,7 +44,7 @@ final class CallBuilder {
                 list != null && list.DISTINCT() != null,
                 list != null && list.STAR() != null,
                 isPlain
-                        ? NamedArguments.inOrder(source, name, list, arguments(arguments))
+                        ? NamedArguments.inOrder(source, name, list, withForm(name, arguments(arguments)))
                         : unitAndTime(name, arguments),
                 order(arguments),
                 Optional.ofNullable(arguments.filter())
@@ -53,6 +53,18 @@ final class CallBuilder {
                 Stream.of(arguments.NULL_TREATMENT(), arguments.INNER_NULL_TREATMENT())
                         .anyMatch(word -> word != null && word.getText().equalsIgnoreCase("IGNORE")),
                 source.position(name, arguments.stop));
+    }
+
+    /** The second argument of {@code NORMALIZE(a, NFKC)} is a word, and no column. */
+    private List<Expression> withForm(Token name, List<Expression> arguments) {
+        return arguments.size() == 2
+                        && arguments.get(1) instanceof Expression.PathExpression form
+                        && form.steps().isEmpty()
+                        && source.text(name).equalsIgnoreCase("NORMALIZE")
+                ? List.of(
+                        arguments.get(0),
+                        new Expression.StringLiteral(form.root().text(), form.position()))
+                : arguments;
     }
 
     /** {@code FLOOR(t TO MONTH)} is another spelling of {@code DATE_TRUNC('MONTH', t)}. */

@@ -25,6 +25,7 @@ import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,8 @@ final class CatalogTuples {
             case SEQUENCES -> catalog.sequences().all().forEach(this::addSequence);
             case PG_TABLES -> tables().forEach(name -> addRow(SCHEMA, name, user, null, false, false, false));
             case PG_VIEWS -> views().forEach(view -> addRow(SCHEMA, view.name(), user, view.query()));
+            case PG_TIMEZONE_NAMES ->
+                ZoneId.getAvailableZoneIds().stream().sorted().forEach(zone -> addRow(zone));
             case PG_SETTINGS ->
                 PostgresqlSettings.in(arguments.timeZone())
                         .forEach(setting -> addRow(setting.name(), setting.value(), setting.description()));

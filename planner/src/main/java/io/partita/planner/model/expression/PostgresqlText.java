@@ -33,6 +33,7 @@ public final class PostgresqlText {
     private static final int SMALLEST_PLAIN = -4;
 
     private static final int LARGEST_PLAIN = 14;
+    private static final int LARGEST_PLAIN_REAL = 5;
 
     private PostgresqlText() {}
 
@@ -40,7 +41,10 @@ public final class PostgresqlText {
     public static @Nullable String of(AttributeValue value, SqlType type, ValueForm form, Supplier<ZoneId> zone) {
         if (value instanceof AttributeValue.NumberValue number) {
             return type == SqlType.DOUBLE
-                    ? floating(number.value())
+                    ? floating(
+                            number.value(),
+                            form.equals(ValueForm.REAL)
+                                    && Float.isFinite(number.value().floatValue()))
                     : form.padded(number.value()).toPlainString();
         } else if (value instanceof AttributeValue.StringValue text) {
             return type.isTimestamp() || type == SqlType.TIME
@@ -54,10 +58,10 @@ public final class PostgresqlText {
                 : null;
     }
 
-    private static String floating(BigDecimal exact) {
-        BigDecimal number = BigDecimal.valueOf(exact.doubleValue()).stripTrailingZeros();
+    private static String floating(BigDecimal exact, boolean isReal) {
+        BigDecimal number = TypeBounds.floating(exact, isReal).stripTrailingZeros();
         int exponent = number.precision() - number.scale() - 1;
-        return exponent >= SMALLEST_PLAIN && exponent <= LARGEST_PLAIN
+        return exponent >= SMALLEST_PLAIN && exponent <= (isReal ? LARGEST_PLAIN_REAL : LARGEST_PLAIN)
                 ? number.toPlainString()
                 : number.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
     }

@@ -8,13 +8,24 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.TextLength;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Texts character by character, and as bytes. */
 final class Letters {
     private Letters() {}
+
+    static AttributeValue normalized(Inputs in) {
+        Normalizer.Form form = Stream.of(Normalizer.Form.values())
+                .filter(each -> each.name().equalsIgnoreCase(in.text(1, "NFC")))
+                .findFirst()
+                .orElseThrow(() ->
+                        new QueryException(QueryErrorCode.INVALID_VALUE, "a normal form is NFC, NFD, NFKC or NFKD"));
+        return CodePoints.of(Normalizer.normalize(in.text(0), form));
+    }
 
     static long bytes(AttributeValue value) {
         return encoded(value).length;

@@ -120,6 +120,10 @@ final class StringFunctions {
                     Letters::translate),
             strict("MD5(value STRING|BINARY) STRING", "its MD5 hash in 32 hexadecimal digits", BinaryFunctions::md5),
             strict(
+                    "NORMALIZE(text STRING [, form STRING]) STRING",
+                    "the text in Unicode's form NFC, or in NFD, NFKC or NFKD",
+                    Letters::normalized),
+            strict(
                     "REVERSE(text STRING) STRING",
                     "the characters in reverse order",
                     in -> CodePoints.of(new StringBuilder(in.text(0)).reverse().toString())),

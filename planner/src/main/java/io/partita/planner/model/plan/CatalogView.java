@@ -15,6 +15,7 @@ public enum CatalogView {
             "sequence_catalog sequence_schema sequence_name data_type start_value minimum_value maximum_value increment cycle_option"),
     PG_TABLES("schemaname tablename tableowner tablespace hasrules? hastriggers? rowsecurity?"),
     PG_VIEWS("schemaname viewname viewowner definition"),
+    PG_TIMEZONE_NAMES("name"),
     PG_SETTINGS("name setting short_desc");
 
     @SuppressWarnings("ImmutableEnumChecker") // The list cannot be changed.

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What PostgreSQL's types say of a value, and its stored form does not: that a number is a whole one, its scale, the length of a CHAR(n), or an enum.
  *
- * @param type INTEGER, BIGINT, NUMBER or STRING; ANY if nothing is known
+ * @param type INTEGER, BIGINT, NUMBER, STRING, or DOUBLE for a REAL; ANY if nothing is known
  * @param size the fewest digits after the point, or characters
  * @param enumType of the value or of its elements, or null
  */
@@ -15,6 +15,8 @@ public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
     public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
+
+    public static final ValueForm REAL = new ValueForm(SqlType.DOUBLE, 0);
 
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
@@ -43,7 +45,9 @@ public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
 
     /** The form of a declared column. */
     public static ValueForm of(SqlType type, String declaration) {
-        if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
+        if (type == SqlType.DOUBLE) {
+            return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
+        } else if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
             return NONE;
         }
         DeclaredType declared = DeclaredType.of(declaration);
