@@ -17,8 +17,7 @@ final class RemoteExecution {
     private final SessionChannel channel;
     private final Execution execution;
     private final Payload result;
-    private Execution.Tally counted = Execution.Tally.NOTHING;
-    private List<Execution.Warning> warned = List.of();
+    private Reply.Effects known = Reply.Effects.NONE;
 
     /** @throws QueryException if the statement has failed */
     RemoteExecution(SessionChannel channel, Execution execution, Reply first) {
@@ -28,14 +27,21 @@ final class RemoteExecution {
     }
 
     private Payload take(Reply reply) {
-        // A result that the server has closed has no tally there.
-        if (reply.tally().requests() >= counted.requests()) {
-            execution.add(reply.tally().since(counted));
-            counted = reply.tally();
+        Reply.Effects now = reply.effects();
+        // A result that the server has closed has no effects there.
+        if (now.tally().requests() >= known.tally().requests()) {
+            execution.add(now.tally().since(known.tally()));
+            for (Execution.Warning warning : known.warnings()) {
+                if (!now.warnings().contains(warning)) {
+                    execution.withdraw(warning);
+                }
+            }
+            now.warnings().forEach(execution::warn);
+            if (!now.drawn().equals(known.drawn())) {
+                execution.drawn().add(now.drawn());
+            }
+            known = now;
         }
-        warned.stream().filter(warning -> !reply.warnings().contains(warning)).forEach(execution::withdraw);
-        warned = reply.warnings();
-        warned.forEach(execution::warn);
         return reply.orThrow();
     }
 

@@ -1,7 +1,6 @@
 package io.partita.session.client;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionLink;
@@ -19,7 +18,6 @@ import io.partita.session.LocalSession;
 import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import io.partita.session.StatementEffect;
-import io.partita.session.wire.Failure;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
@@ -124,7 +122,9 @@ public final class RemoteSession implements SqlSession {
                 source.definition()
                         .advance(
                                 request.definition(),
-                                answered == null ? 0 : answered.reply().definition());
+                                answered == null
+                                        ? 0
+                                        : answered.reply().effects().definition());
             }
             // The catalog of this process still describes statements and tables.
             if (!isLocal && effect == StatementEffect.DEFINES) {
@@ -135,12 +135,12 @@ public final class RemoteSession implements SqlSession {
         }
     }
 
-    /** Whether a node has refused the write of one row because it cannot reach the data. The driver then asks the other nodes. */
+    /** Whether a node has refused writes of single rows because it cannot reach the data. The driver then asks the other nodes. */
     private static boolean isUnwritten(Plan plan, Reply reply) {
         return plan instanceof Plan.Writing writing
-                && isCutOff(reply)
+                && reply.isCutOff()
                 && PlanExecutor.isSentTogether(writing.write())
-                && reply.tally().consumed().writeUnits() == 0;
+                && reply.effects().tally().consumed().writeUnits() == 0;
     }
 
     QueryEngine engine() {
@@ -161,7 +161,11 @@ public final class RemoteSession implements SqlSession {
                 query.source(),
                 parameters,
                 isBatch,
-                new SessionRequest.Settings(execution.maxRows(), execution.fetchSize(), execution.timeZone()),
+                new SessionRequest.Settings(
+                        execution.maxRows(),
+                        execution.fetchSize(),
+                        execution.timeZone(),
+                        execution.drawn().own()),
                 mode,
                 source.definition().get());
     }
@@ -181,12 +185,9 @@ public final class RemoteSession implements SqlSession {
             }
             try {
                 Reply reply = current.offer(request, limit);
-                if (reply == null) {
-                    return null;
-                } else if (isCutOff(reply)) {
-                    current.abandon();
-                }
-                return isRepeatable && isCutOff(reply) ? null : new Answered(current, reply);
+                boolean isLeft =
+                        reply == null || (isRepeatable && reply.isCutOff() && current.held() == Reply.Held.NOTHING);
+                return isLeft ? null : new Answered(current, reply);
             } catch (SessionLost lost) {
                 if (lost.mayHaveRun() && !isRepeatable) {
                     throw lost.ofWrite();
@@ -196,16 +197,6 @@ public final class RemoteSession implements SqlSession {
             }
         }
         return null;
-    }
-
-    private static boolean isCutOff(Reply reply) {
-        Failure failure = reply.payload() instanceof Payload.Failed failed
-                ? failed.failure()
-                : reply.payload() instanceof Payload.Rows rows ? rows.failure() : null;
-        return failure != null
-                && failure.code() == QueryErrorCode.STORE
-                && failure.storeCode() == ErrorCode.UNAVAILABLE
-                && reply.held() == Reply.Held.NOTHING;
     }
 
     @Override

@@ -36,13 +36,12 @@ final class SessionChannel {
     private final SessionSource source;
     private final ReentrantLock turn = new ReentrantLock();
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
-    private volatile Reply.Held held = Reply.Held.NOTHING;
+    private volatile Reply.Standing standing = Reply.Standing.NEW;
     private final Messages messages = new Messages();
 
     /** Requests that free something, and wait for the turn. They go before any other. */
     private final Queue<SessionRequest> releases = new ConcurrentLinkedQueue<>();
 
-    private int openResults;
     private long lastSign;
 
     SessionChannel(SessionLink link, SessionSource source) {
@@ -61,7 +60,7 @@ final class SessionChannel {
 
     /** What the transaction had at the last reply. */
     Reply.Held held() {
-        return held;
+        return standing.held();
     }
 
     /**
@@ -95,7 +94,10 @@ final class SessionChannel {
         }
         try {
             sendReleases();
-            SessionFrame frame = openResults < MANY_RESULTS ? frameIfFits(request) : null;
+            if (standing.isEmpty() && !link.isPreferred()) {
+                close("another node is preferred");
+            }
+            SessionFrame frame = standing.openResults() < MANY_RESULTS ? frameIfFits(request) : null;
             return frame == null ? null : roundTrip(frame, limit);
         } finally {
             endTurn();
@@ -117,8 +119,10 @@ final class SessionChannel {
             link.send(frame);
             isSent = true;
             Reply reply = awaitReply(limit);
-            held = reply.held();
-            openResults = reply.openResults();
+            standing = reply.standing();
+            if (reply.isCutOff()) {
+                link.avoidNode();
+            }
             return reply;
         } catch (IOException | StoreException broken) {
             link.avoidNode();
@@ -255,12 +259,6 @@ final class SessionChannel {
     private SessionLost lost(String reason, boolean mayHaveRun, @Nullable RuntimeException stop) {
         close(reason);
         return new SessionLost(reason, mayHaveRun, stop);
-    }
-
-    /** Leaves a node that answers, but cannot reach the data. */
-    void abandon() {
-        link.avoidNode();
-        close("its node cannot reach the data");
     }
 
     void close(String reason) {

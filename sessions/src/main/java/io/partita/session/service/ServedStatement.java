@@ -4,11 +4,13 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.RowCursor;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.StatementEffect;
 import io.partita.session.wire.Failure;
 import io.partita.session.wire.Payload;
+import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,7 +48,13 @@ final class ServedStatement {
                 Math.max(0, settings.fetchSize()),
                 () -> isLate,
                 settings.timeZone());
+        execution.continueFrom(new DrawnNumbers(settings.drawn()));
         this.requestBytes = requestBytes;
+    }
+
+    Reply.Effects effects(long definition) {
+        return new Reply.Effects(
+                execution.tally(), execution.warnings(), execution.drawn().own(), definition);
     }
 
     Execution execution() {
@@ -122,7 +130,9 @@ final class ServedStatement {
 
     private static List<@Nullable AttributeValue> row(RowCursor source) {
         @Nullable AttributeValue[] values = new AttributeValue[source.columns().size()];
-        Arrays.setAll(values, source::value);
+        for (int i = 0; i < values.length; i++) {
+            values[i] = source.value(i);
+        }
         return Arrays.asList(values);
     }
 

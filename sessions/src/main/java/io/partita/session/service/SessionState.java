@@ -8,7 +8,6 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
@@ -18,7 +17,6 @@ import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -38,7 +36,6 @@ final class SessionState {
     private final ServedTransaction transaction;
     private final Messages messages = new Messages();
     private final Stopper stopper = new Stopper();
-    private final DrawnNumbers drawn = new DrawnNumbers();
 
     /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
     private final NavigableMap<Long, ServedStatement> results = new ConcurrentSkipListMap<>();
@@ -103,13 +100,8 @@ final class SessionState {
         ServedStatement statement = stopper.statement();
         return messages.of(new Reply(
                 result,
-                statement == null
-                        ? Execution.Tally.NOTHING
-                        : statement.execution().tally(),
-                statement == null ? List.of() : statement.execution().warnings(),
-                transaction.held(),
-                results.size(),
-                definition));
+                statement == null ? Reply.Effects.NONE : statement.effects(definition),
+                new Reply.Standing(transaction.held(), results.size(), isEmpty())));
     }
 
     private Payload perform(SessionRequest request) {
@@ -159,7 +151,7 @@ final class SessionState {
         ServedStatement statement =
                 new ServedStatement(source.options(), request.settings(), requestBytes.getAndSet(0));
         statement.execution().onProgress(progress);
-        statement.execution().continueFrom(drawn);
+
         stopper.watch(statement);
         if (request.definition() != caughtUp) {
             workspace.catchUp(request.definition());

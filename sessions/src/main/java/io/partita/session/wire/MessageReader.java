@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,11 +61,24 @@ final class MessageReader {
     }
 
     String text() {
+        if (bytes.readFlag()) {
+            return bytes.readString();
+        }
         char[] text = new char[bytes.readCount()];
         for (int i = 0; i < text.length; i++) {
             text[i] = (char) choice(Character.MAX_VALUE + 1);
         }
         return new String(text);
+    }
+
+    List<@Nullable AttributeValue> values() {
+        int count = bytes.readCount();
+        elements.accept(count);
+        @Nullable AttributeValue[] values = new AttributeValue[count];
+        for (int i = 0; i < count; i++) {
+            values[i] = value();
+        }
+        return Arrays.asList(values);
     }
 
     @Nullable

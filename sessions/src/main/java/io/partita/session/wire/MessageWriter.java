@@ -7,6 +7,7 @@ import io.partita.engine.api.item.Numbers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,32 @@ final class MessageWriter {
     }
 
     void text(String text) {
+        boolean isPlain = !hasSurrogates(text);
+        flag(isPlain);
+        if (isPlain) {
+            bytes.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+            return;
+        }
         bytes.writeVariable(text.length());
         for (int i = 0; i < text.length(); i++) {
             bytes.writeVariable(text.charAt(i));
+        }
+    }
+
+    private static boolean hasSurrogates(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** A row or a list of parameters. Most of a message is of these, so they have a loop of their own. */
+    void values(List<? extends @Nullable Object> values) {
+        bytes.writeVariable(values.size());
+        for (Object value : values) {
+            value((AttributeValue) value);
         }
     }
 

@@ -33,8 +33,14 @@ public final class Messages {
     private static final int REVISION = 2;
 
     private static final RecordCodec<SessionRequest> REQUESTS = new RecordCodec<>(
-            SessionRequest.class, false, SessionOptions.class, SessionRequest.Settings.class, String.class);
-    private static final RecordCodec<Reply> REPLIES = new RecordCodec<>(Reply.class, true, Payload.Columns.class);
+            SessionRequest.class,
+            false,
+            SessionOptions.class,
+            SessionRequest.Settings.class,
+            SessionRequest.Mode.class,
+            String.class);
+    private static final RecordCodec<Reply> REPLIES =
+            new RecordCodec<>(Reply.class, true, Payload.Columns.class, Reply.Effects.class, Reply.Standing.class);
     private static final RecordCodec<Execution.Progress> REPORTS = new RecordCodec<>(Execution.Progress.class, false);
 
     /** A driver gets a session only from a server that has the same messages. */

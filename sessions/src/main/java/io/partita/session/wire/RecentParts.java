@@ -3,6 +3,7 @@ package io.partita.session.wire;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,16 +16,26 @@ final class RecentParts {
 
     private final int maxMessageBytes;
     private final @Nullable Object[] parts;
+    private final int[] lastSlots;
     private final Map<Integer, Object> pending = new HashMap<>();
 
     RecentParts(int types, int maxMessageBytes) {
         this.parts = new Object[types * SLOTS];
+        this.lastSlots = new int[types];
         this.maxMessageBytes = maxMessageBytes;
     }
 
     @Nullable
     Object get(int type, int slot) {
         return parts[type * SLOTS + slot];
+    }
+
+    /** The slot that has a part, or is to get it. Most parts are those of the message before, and comparing them is cheaper than a hash. */
+    int slotFor(int type, Object part) {
+        if (!Objects.equals(part, get(type, lastSlots[type]))) {
+            lastSlots[type] = Math.floorMod(part.hashCode(), SLOTS);
+        }
+        return lastSlots[type];
     }
 
     /** Takes effect at the end of the message. */

@@ -9,7 +9,6 @@ import java.lang.reflect.Type;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +45,7 @@ final class RecordCodec<T> {
         leaf(int.class, (out, number) -> out.bytes.writeSigned(number), in -> in.bytes.readSignedInt());
         parts.put(Integer.class, parts.get(int.class));
         leaf(long.class, (out, number) -> out.bytes.writeSigned(number), in -> in.bytes.readSignedLong());
+        parts.put(Long.class, parts.get(long.class));
         leaf(
                 double.class,
                 (out, number) -> out.bytes.writeVariable(Double.doubleToLongBits(number)),
@@ -118,6 +118,9 @@ final class RecordCodec<T> {
 
     private Part derived(Type type) {
         if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
+            if (list.getActualTypeArguments()[0] == AttributeValue.class) {
+                return new Part((out, row) -> out.values((List<?>) row), MessageReader::values);
+            }
             Part element = part(list.getActualTypeArguments()[0]);
             return new Part(
                     (out, value) -> out.all((List<?>) value, each -> element.writer.accept(out, each)),
@@ -143,7 +146,7 @@ final class RecordCodec<T> {
     private static Part recurring(Part whole, int type) {
         return new Part(
                 (out, value) -> {
-                    int slot = Math.floorMod(value.hashCode(), RecentParts.SLOTS);
+                    int slot = out.recent.slotFor(type, value);
                     boolean isNew = !Objects.equals(value, out.recent.get(type, slot));
                     out.bytes.writeVariable(slot);
                     out.flag(isNew);
@@ -190,17 +193,25 @@ final class RecordCodec<T> {
 
     private Part ofRecord(Class<?> type) {
         RecordComponent[] declared = type.getRecordComponents();
-        List<Part> components = Stream.of(declared).map(this::ofComponent).toList();
+        Part[] components = Stream.of(declared).map(this::ofComponent).toArray(Part[]::new);
         shape.append(';');
         Constructor<?> constructor = reflect(() -> type.getConstructor(
                 Stream.of(declared).map(RecordComponent::getType).toArray(Class<?>[]::new)));
         // This spares each call the check of access.
         constructor.setAccessible(true);
-        return new Part((out, value) -> components.forEach(component -> component.writer.accept(out, value)), in -> {
-            Object[] arguments = new Object[components.size()];
-            Arrays.setAll(arguments, i -> components.get(i).reader.apply(in));
-            return reflect(() -> constructor.newInstance(arguments));
-        });
+        return new Part(
+                (out, value) -> {
+                    for (Part component : components) {
+                        component.writer.accept(out, value);
+                    }
+                },
+                in -> {
+                    Object[] arguments = new Object[components.length];
+                    for (int i = 0; i < arguments.length; i++) {
+                        arguments[i] = components[i].reader.apply(in);
+                    }
+                    return reflect(() -> constructor.newInstance(arguments));
+                });
     }
 
     /** Its writer takes the record, and its reader gives the component. */

@@ -1,21 +1,51 @@
 package io.partita.session.wire;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
 
 /**
  * The answer to a {@link SessionRequest}.
  *
- * @param tally of the execution so far, as the warnings are
- * @param definition the mark of the definition that the request has executed, or 0
  */
-public record Reply(
-        Payload payload,
-        Execution.Tally tally,
-        List<Execution.Warning> warnings,
-        Held held,
-        int openResults,
-        long definition) {
+public record Reply(Payload payload, Effects effects, Standing standing) {
+    /**
+     * What the execution has done so far beside its result.
+     *
+     * @param definition the mark of the definition that the request has executed, or 0
+     */
+    public record Effects(
+            Execution.Tally tally, List<Execution.Warning> warnings, DrawnNumbers.Values drawn, long definition) {
+        public static final Effects NONE = new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0);
+    }
+
+    /**
+     * The session after the request.
+     *
+     * @param isEmpty whether the client loses nothing if it leaves
+     */
+    public record Standing(Held held, int openResults, boolean isEmpty) {
+        public static final Standing NEW = new Standing(Held.NOTHING, 0, true);
+    }
+
+    /** Whether the request, or each entry of its batch, has failed because the node cannot reach the data. */
+    public boolean isCutOff() {
+        return payload instanceof Payload.Each each
+                ? !each.results().isEmpty() && each.results().stream().allMatch(Reply::isCutOff)
+                : isCutOff(payload);
+    }
+
+    private static boolean isCutOff(Payload one) {
+        Failure failure = one instanceof Payload.Failed failed
+                ? failed.failure()
+                : one instanceof Payload.Rows rows ? rows.failure() : null;
+        return failure != null
+                && failure.code() == QueryErrorCode.STORE
+                && failure.storeCode() == ErrorCode.UNAVAILABLE;
+    }
+
     /** The payload, unless it is a failure, which is thrown. */
     public Payload orThrow() {
         if (payload instanceof Payload.Failed failed) {

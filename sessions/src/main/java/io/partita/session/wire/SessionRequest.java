@@ -2,6 +2,7 @@ package io.partita.session.wire;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.ZoneId;
@@ -48,7 +49,7 @@ public sealed interface SessionRequest {
     record Discard() implements SessionRequest {}
 
     /** What an execution has beside its options. */
-    record Settings(long maxRows, int fetchSize, ZoneId timeZone) {}
+    record Settings(long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn) {}
 
     /** Whether a request belongs to the transaction of the session. The first such request begins it. */
     record Mode(boolean inTransaction, Isolation isolation, boolean isReadOnly) {

@@ -10,6 +10,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
@@ -44,18 +45,20 @@ class MessagesTest {
                     List.of(VALUES),
                     7,
                     Failure.of(QueryException.of(StoreException.conflict()))),
-            Execution.Tally.NOTHING,
-            List.of(new Execution.Warning("01P01", "a scan")),
-            Reply.Held.WORK,
-            1,
-            5);
+            new Reply.Effects(
+                    Execution.Tally.NOTHING,
+                    List.of(new Execution.Warning("01P01", "a scan")),
+                    new DrawnNumbers.Values(Map.of("s", 1L), "s"),
+                    5),
+            new Reply.Standing(Reply.Held.WORK, 1, false));
 
     private static SessionRequest execute(List<@Nullable AttributeValue> values) {
         return new SessionRequest.Execute(
                 new PreparedQuery.Source("SELECT ?", SessionOptions.DEFAULT, List.of("k"), Map.of(0, SqlType.DATE)),
                 List.of(values),
                 false,
-                new SessionRequest.Settings(1, 2, ZoneId.of("Asia/Kolkata")),
+                new SessionRequest.Settings(
+                        1, 2, ZoneId.of("Asia/Kolkata"), new DrawnNumbers.Values(Map.of("s", 1L), "s")),
                 new SessionRequest.Mode(true, Isolation.SERIALIZABLE, false),
                 -3);
     }

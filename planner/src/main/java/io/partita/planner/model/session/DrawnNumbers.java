@@ -10,7 +10,36 @@ import org.jspecify.annotations.Nullable;
 /** The last numbers that one connection has drawn from sequences, for CURRVAL and LASTVAL. Safe to share between threads. */
 public final class DrawnNumbers {
     private final Map<String, Long> bySequence = new HashMap<>();
-    private @Nullable String last;
+    private final Values earlier;
+    private String last = "";
+
+    /**
+     * The numbers on their way between a driver and its session.
+     *
+     * @param last the sequence that was drawn from last, or empty
+     */
+    public record Values(Map<String, Long> bySequence, String last) {
+        public static final Values NONE = new Values(Map.of(), "");
+    }
+
+    public DrawnNumbers() {
+        this(Values.NONE);
+    }
+
+    /** Goes on from the numbers of a connection in another process. */
+    public DrawnNumbers(Values earlier) {
+        this.earlier = earlier;
+    }
+
+    /** Without those that it has begun with. */
+    public synchronized Values own() {
+        return bySequence.isEmpty() ? Values.NONE : new Values(Map.copyOf(bySequence), last);
+    }
+
+    public synchronized void add(Values later) {
+        bySequence.putAll(later.bySequence());
+        last = later.last().isEmpty() ? last : later.last();
+    }
 
     public synchronized void drew(String sequence, long number) {
         last = key(sequence);
@@ -28,7 +57,8 @@ public final class DrawnNumbers {
      * @param sequence null for the one that was drawn from last
      */
     public synchronized long current(@Nullable String sequence) {
-        Long number = bySequence.get(sequence == null ? last : key(sequence));
+        String name = sequence != null ? key(sequence) : last.isEmpty() ? earlier.last() : last;
+        Long number = bySequence.getOrDefault(name, earlier.bySequence().get(name));
         if (number == null) {
             throw new QueryException(
                     QueryErrorCode.NOTHING_DRAWN,

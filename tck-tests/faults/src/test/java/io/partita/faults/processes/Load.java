@@ -31,7 +31,8 @@ final class Load implements AutoCloseable {
             int first = i % cluster.size();
             // The first of each know of one process only, and find the others by it.
             String url = i < cluster.size() ? cluster.urlAt(first) : cluster.urlFrom(first);
-            Client client = new Client(i + 1, url, seed, acknowledgements, stopped);
+            Client client =
+                    new Client(i + 1, url + (i % 2 == 0 ? "" : "&execution=driver"), seed, acknowledgements, stopped);
             clients.add(client);
             ends.add(CompletableFuture.runAsync(client, task -> new Thread(task, "client").start()));
         }

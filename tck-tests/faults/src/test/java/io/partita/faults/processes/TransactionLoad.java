@@ -62,7 +62,8 @@ final class TransactionLoad implements AutoCloseable {
     }
 
     private void run(int node, long seed) {
-        try (Connection connection = DriverManager.getConnection(cluster.urlFrom(node))) {
+        try (Connection connection =
+                DriverManager.getConnection(cluster.urlFrom(node) + (node % 2 == 0 ? "" : "&execution=driver"))) {
             JdbcTransactionClient client = new JdbcTransactionClient(connection, history, seed, hasSnapshots);
             JdbcSchemaClient schemas = new JdbcSchemaClient(connection, schemaHistory, seed);
             while (!stopped) {

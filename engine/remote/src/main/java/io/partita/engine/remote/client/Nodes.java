@@ -8,6 +8,7 @@ import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.remote.error.FailedAttempt;
+import io.partita.engine.remote.http.NodeChoice;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -128,7 +129,16 @@ public final class Nodes implements AutoCloseable {
                 .make(node -> node.direct() == null
                         ? null
                         : new SessionHandshake(node.direct(), protocol)
-                                .make(tablePrefix, Objects.requireNonNull(Attempt.current()), node.liveness()::avoid));
+                                .make(
+                                        tablePrefix,
+                                        Objects.requireNonNull(Attempt.current()),
+                                        new NodeChoice(node.liveness()::avoid, () -> isFirst(node))));
+    }
+
+    /** If no node is wanted, one is as good as another. */
+    private boolean isFirst(NodeClient node) {
+        NodeClient first = first(neighbourhood.order(), Set.of());
+        return first.liveness().equals(node.liveness()) || !first.liveness().isWanted(AVOIDANCE.toNanos());
     }
 
     /** Makes a call to the service of streams, all of which only read. */

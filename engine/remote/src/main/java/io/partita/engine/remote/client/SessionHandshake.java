@@ -4,6 +4,7 @@ import io.partita.engine.api.session.Handshake;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.remote.http.FramedConnection;
 import io.partita.engine.remote.http.HttpAnswer;
+import io.partita.engine.remote.http.NodeChoice;
 import io.partita.engine.remote.http.RequestHead;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,8 +18,8 @@ record SessionHandshake(DirectClient client, String protocol) {
 
     /** Null for any answer but the expected ones: that of an older server, of a gateway, or a refusal. */
     @Nullable
-    SessionLink make(String tablePrefix, Attempt attempt, Runnable avoidNode) {
-        FramedConnection connection = client.pool().separate(client.address(), avoidNode);
+    SessionLink make(String tablePrefix, Attempt attempt, NodeChoice node) {
+        FramedConnection connection = client.pool().separate(client.address(), node);
         attempt.waitsFor(connection::close);
         boolean isOpen = false;
         try {

@@ -19,19 +19,20 @@ public final class FramedConnection implements SessionLink {
 
     private final HttpConnection connection;
     private final Dialling dialling;
-    private final Runnable avoidNode;
+    private final NodeChoice node;
     private final AtomicLong progress = new AtomicLong();
 
     /** What has arrived of the next frame. A read that times out goes on from here. */
     private final ByteArrayOutputStream head = new ByteArrayOutputStream();
 
+    private int timeoutMillis;
     private ByteArrayOutputStream body = new ByteArrayOutputStream();
     private CompletableFuture<Void> writing = CompletableFuture.completedFuture(null);
 
-    FramedConnection(HttpConnection connection, Dialling dialling, Runnable avoidNode) {
+    FramedConnection(HttpConnection connection, Dialling dialling, NodeChoice node) {
         this.connection = connection;
         this.dialling = dialling;
-        this.avoidNode = avoidNode;
+        this.node = node;
     }
 
     /** Makes a request before the upgrade. */
@@ -71,7 +72,10 @@ public final class FramedConnection implements SessionLink {
     @Override
     public @Nullable SessionFrame receive(int millis) throws IOException {
         HttpConnection.Link link = connection.link();
-        link.socket().setSoTimeout(millis);
+        if (millis != timeoutMillis) {
+            link.socket().setSoTimeout(millis);
+            timeoutMillis = millis;
+        }
         int before = body.size();
         try {
             link.answers().transfer(SessionFrame.HEAD_BYTES - head.size(), head);
@@ -98,7 +102,12 @@ public final class FramedConnection implements SessionLink {
 
     @Override
     public void avoidNode() {
-        avoidNode.run();
+        node.avoid().run();
+    }
+
+    @Override
+    public boolean isPreferred() {
+        return node.isFirst().getAsBoolean();
     }
 
     @Override

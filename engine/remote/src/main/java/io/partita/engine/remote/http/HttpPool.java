@@ -42,8 +42,8 @@ public final class HttpPool implements AutoCloseable {
     }
 
     /** A connection for a session. It does not count among those of the pool, and its caller closes it. */
-    public FramedConnection separate(URI address, Runnable avoidNode) {
-        return new FramedConnection(new HttpConnection(address), dialling, avoidNode);
+    public FramedConnection separate(URI address, NodeChoice node) {
+        return new FramedConnection(new HttpConnection(address), dialling, node);
     }
 
     /** Prepares a request, and sends nothing. */

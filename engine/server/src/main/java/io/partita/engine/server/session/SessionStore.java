@@ -49,6 +49,9 @@ final class SessionStore extends ForwardingStore {
     /** A store that refuses later than this has made attempts of its own. */
     private static final long PROMPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** A commit cannot move to another node, so it outlasts a change of leader here. */
+    private static final int COMMIT_ATTEMPTS = 3;
+
     private final ItemStore store;
     private final SessionEntrance.Tables tables;
     private final Origin origin;
@@ -118,11 +121,19 @@ final class SessionStore extends ForwardingStore {
                         asked.writes(),
                         RequestToken.unique(UUID.nameUUIDFromBytes(token.text().getBytes(StandardCharsets.UTF_8))),
                         asked.reads());
-        return change(
-                DirectAccess.TRANSACTION,
-                access -> access.allows(request),
-                () -> store.commit(request),
-                () -> super.commit(request));
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return change(
+                        DirectAccess.TRANSACTION,
+                        access -> access.allows(request),
+                        () -> store.commit(request),
+                        () -> super.commit(request));
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.UNAVAILABLE || attempt == COMMIT_ATTEMPTS) {
+                    throw failure;
+                }
+            }
+        }
     }
 
     /** A snapshot of a cluster takes the way of a request, so that its lease ends it if this node dies. */
@@ -151,10 +162,21 @@ final class SessionStore extends ForwardingStore {
     private <T> T change(
             String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
         CallLimit.current().check();
-        // As over a network, a write that has begun is finished even if its statement is cancelled.
+
         return isFenced.getAsBoolean()
                 ? asRequest.get()
-                : call(operation, isAllowed, () -> CallLimit.none().apply(direct::get), asRequest);
+                : call(operation, isAllowed, () -> finished(direct), asRequest);
+    }
+
+    /** As over a network, a write that has begun is finished even if its statement is cancelled, and a defect leaves its outcome unknown. */
+    private static <T> T finished(Supplier<T> write) {
+        try {
+            return CallLimit.none().apply(write::get);
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.INTERNAL
+                    ? new StoreException(ErrorCode.UNKNOWN_OUTCOME, String.valueOf(failure.getMessage()), failure)
+                    : failure;
+        }
     }
 
     private <T> T call(String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
@@ -183,7 +205,7 @@ final class SessionStore extends ForwardingStore {
     /** After any other failure, the call gets the retries and the words of a request. */
     private static boolean isFinal(ErrorCode code, long nanos) {
         return ANSWERS.contains(code)
-                || code.outcome() == ErrorCode.Outcome.UNKNOWN
+                || code == ErrorCode.UNKNOWN_OUTCOME
                 || (code == ErrorCode.UNAVAILABLE && nanos > PROMPT_NANOS);
     }
 

@@ -28,6 +28,7 @@ import io.partita.engine.server.identity.KeyRecord;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.SessionRequest;
@@ -226,7 +227,7 @@ class SessionPoliciesTest {
                         new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of()),
                         List.of(List.of()),
                         false,
-                        new SessionRequest.Settings(0, 0, ZoneId.of("UTC")),
+                        new SessionRequest.Settings(0, 0, ZoneId.of("UTC"), DrawnNumbers.Values.NONE),
                         SessionRequest.Mode.AUTO_COMMIT,
                         0)));
                 assertThat(messages.reply(link.receive(0)).toString())

@@ -192,6 +192,27 @@ class SessionsTest {
     }
 
     @Test
+    void drawnNumbersOutliveTheSession() throws Exception {
+        run(session, "CREATE SEQUENCE tickets START WITH 7", "SELECT NEXTVAL('tickets')");
+        relay.cutSessions();
+        assertThat(run(session, "SELECT CURRVAL('tickets'), LASTVAL()")).isEqualTo("7 7");
+    }
+
+    @Test
+    void aReadGoesOnAtAnotherNodeAndReturnsLater() throws Exception {
+        Relay second = closing(new Relay(serve(10).address().getPort()));
+        Connection moving = connect("server", relay.port(), second.port());
+        relay.cutBefore.set(SessionRequest.Execute.class);
+        assertThat(run(moving, BALANCES)).isEqualTo("10 20");
+        assertThat(second.requests).hasValue(1);
+        relay.requests.set(0);
+        Eventually.holds(() -> {
+            run(moving, BALANCES);
+            assertThat(relay.requests).hasPositiveValue();
+        });
+    }
+
+    @Test
     void aFrozenSessionIsLeft() throws Exception {
         Connection impatient = closing(DriverManager.getConnection(
                 "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&silenceTimeout=4"));
