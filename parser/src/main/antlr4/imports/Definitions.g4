@@ -10,8 +10,8 @@ create
 
 drop
     : DROP TABLE ifExists? identifier (COMMA identifier)* ifExists? dependents?
-    | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier)? dependents?
-    | DROP (VIEW | SEQUENCE) ifExists? identifier ifExists? dependents?
+    | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier | (COMMA identifier)+)? dependents?
+    | DROP (VIEW | SEQUENCE) ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP (TYPE | DOMAIN) ifExists? identifier (COMMA identifier)* dependents?
     | DROP BACKUP ifExists? STRING
     ;
@@ -132,8 +132,8 @@ identity
 
 tableConstraint
     : (CONSTRAINT ifNotExists? name=identifier?)? (
-        PRIMARY KEY indexMethod? indexColumns indexMethod? constraintState*
-        | UNIQUE uniqueNulls? (KEY | INDEX)? index=identifier? indexMethod? indexColumns indexMethod? constraintState*
+        PRIMARY KEY indexMethod? indexColumns indexMethod? (INCLUDE columnNames)? constraintState*
+        | UNIQUE uniqueNulls? (KEY | INDEX)? index=identifier? indexMethod? indexColumns indexMethod? (INCLUDE columnNames)? constraintState*
         | FOREIGN KEY index=identifier? columnNames references
         | check
     )

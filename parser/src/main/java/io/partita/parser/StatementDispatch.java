@@ -101,6 +101,7 @@ final class StatementDispatch {
                 .on(
                         Statement.CreateTableAs.class,
                         (f, table) -> f.formatters.definitions().createTableAs(table))
+                .on(Statement.DropSeveral.class, StatementDispatch::dropSeveral)
                 .on(Statement.Empty.class, (f, empty) -> f.sql.add("/* */"))
                 .on(
                         Statement.RenameIndex.class,
@@ -251,6 +252,24 @@ final class StatementDispatch {
         }
         locking.waitSeconds().ifPresent(seconds -> sql.add(seconds == 0 ? " NOWAIT" : " WAIT " + seconds));
         sql.addIf(locking.skipLocked(), " SKIP LOCKED");
+    }
+
+    private void dropSeveral(Statement.DropSeveral several) {
+        Statement first = several.drops().get(0);
+        statement(
+                first instanceof DropSequence drop
+                        ? new DropSequence(drop.ifExists(), drop.sequence(), false, drop.position())
+                        : first);
+        several.drops().stream()
+                .skip(1)
+                .forEach(drop -> sql.add(", ")
+                        .name(
+                                drop instanceof DropIndex index
+                                        ? index.index()
+                                        : drop instanceof DropView view
+                                                ? view.view()
+                                                : ((DropSequence) drop).sequence()));
+        sql.addIf(first instanceof DropSequence drop && drop.cascades(), " CASCADE");
     }
 
     private void exists(ExistsCheck exists) {

@@ -94,9 +94,7 @@ final class RandomStatements {
     }
 
     Statement statement() {
-        if (dice.chance(5)) {
-            return ofPostgresql();
-        }
+
         return switch (dice.number(4)) {
             case 0 -> expressions.withoutParameters(this::definition);
             case 1 -> dice.chance(20) ? backup() : dice.chance(10) ? copy() : session();
@@ -320,6 +318,9 @@ final class RandomStatements {
     }
 
     private Statement definition() {
+        if (dice.chance(25)) {
+            return ofPostgresql();
+        }
         return switch (dice.number(13)) {
             case 10 ->
                 new Statement.CreateTableAs(
@@ -455,6 +456,8 @@ final class RandomStatements {
             new Statement.CreateDomain(column(), NONE),
             new Statement.AddLabel(dice.name(), dice.chance(50), label, dice.chance(50), Optional.of(label), NONE),
             new Statement.RenameLabel(dice.name(), label, label, NONE),
+            new Statement.DropSeveral(
+                    dice.list(2, 3, () -> new Statement.DropSequence(true, dice.name(), true, NONE)), NONE),
             new Statement.RenameType(dice.name(), dice.name(), NONE),
             new Statement.DropType(dice.chance(50), dice.list(1, 2, dice::name), dice.chance(50), NONE),
             new Statement.SetConstraints(dice.list(0, 2, dice::name), dice.chance(50), NONE),

@@ -165,7 +165,6 @@ final class DefinitionBuilder {
 
     Statement drop(PartitaParser.DropContext context) {
         boolean ifExists = !context.ifExists().isEmpty();
-        Identifier name = name(context.identifier(0));
         Position position = source.position(context);
         if (context.TABLE() != null) {
             return new DropTable(
@@ -176,14 +175,29 @@ final class DefinitionBuilder {
                     builders.names().names(context.identifier()),
                     dependents(context.dependents()) == Dependents.CASCADE,
                     position);
-        } else if (context.SEQUENCE() != null) {
+        }
+        return context.COMMA().isEmpty()
+                ? drop(context, name(context.identifier(0)))
+                : new Statement.DropSeveral(
+                        context.identifier().stream()
+                                .map(each -> drop(context, name(each)))
+                                .toList(),
+                        position);
+    }
+
+    private Statement drop(PartitaParser.DropContext context, Identifier name) {
+        boolean ifExists = !context.ifExists().isEmpty();
+        Position position = source.position(context);
+        if (context.SEQUENCE() != null) {
             return new DropSequence(ifExists, name, dependents(context.dependents()) == Dependents.CASCADE, position);
         }
         return context.INDEX() != null
                 ? new DropIndex(
                         ifExists,
                         name,
-                        Optional.ofNullable(context.identifier(1)).map(this::name),
+                        Optional.ofNullable(context.identifier(1))
+                                .filter(table -> context.ON() != null)
+                                .map(this::name),
                         position)
                 : new DropView(ifExists, name, position);
     }

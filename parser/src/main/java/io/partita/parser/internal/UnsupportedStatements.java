@@ -18,7 +18,7 @@ final class UnsupportedStatements {
             new Refused(
                     OBJECT + "(FUNCTION|ALIAS|AGGREGATE|OPERATOR|CAST|(PROCEDURAL )?LANGUAGE) .*",
                     "stored functions are not supported" + APPLICATION),
-            new Refused(OBJECT + "PROCEDURE .*", "stored procedures are not supported" + APPLICATION),
+            new Refused(OBJECT + "PROCEDURE .*|CALL .*", "stored procedures are not supported" + APPLICATION),
             new Refused(
                     "(" + OBJECT + "|" + ALTER_TABLE + "(EN|DIS)ABLE (ALWAYS |REPLICA )?)(TRIGGER|RULE) (?!ALL ).*",
                     "SQL triggers and rules are not supported; 'partita trigger' runs a program for each change"),
@@ -40,7 +40,8 @@ final class UnsupportedStatements {
                     "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? .*",
                     "temporary tables, views and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
             new Refused(
-                    OBJECT + "SCHEMA .*|ALTER \\S+ \\S+ SET SCHEMA .*|SET( SESSION| LOCAL)? (SEARCH_PATH|SCHEMA) .*",
+                    OBJECT
+                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*|SET( SESSION| LOCAL)? (SEARCH_PATH|SCHEMA) .*",
                     "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
             new Refused(

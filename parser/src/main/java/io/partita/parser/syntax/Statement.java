@@ -548,6 +548,13 @@ public sealed interface Statement extends Node {
 
     record RenameView(boolean ifExists, Identifier view, Identifier name, Position position) implements Statement {}
 
+    /** One DROP of several indexes, views or sequences. */
+    record DropSeveral(List<Statement> drops, Position position) implements Statement {
+        public DropSeveral {
+            drops = List.copyOf(drops);
+        }
+    }
+
     record DropView(boolean ifExists, Identifier view, Position position) implements Statement {}
 
     record CreateSequence(boolean ifNotExists, Identifier sequence, Numbering numbering, Position position)

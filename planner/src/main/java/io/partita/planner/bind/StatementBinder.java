@@ -17,9 +17,12 @@ import io.partita.planner.bind.write.CopyBinder;
 import io.partita.planner.bind.write.StageBinder;
 import io.partita.planner.bind.write.WriteBinding;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -89,8 +92,36 @@ public final class StatementBinder {
         return new Explained(explainable(explain.statement()), explain.analyze(), explain.format());
     }
 
-    private Plan other(Statement statement) {
-        if (statement instanceof Statement.CreateView create) {
+    /** All names are looked up before the first one is dropped. */
+    private Plan drop(Statement.DropSeveral several) {
+        if (several.drops().get(0) instanceof Statement.DropIndex) {
+            return new DefinitionBinder(binding)
+                    .dropIndexes(several.drops().stream()
+                            .map(Statement.DropIndex.class::cast)
+                            .toList());
+        }
+        List<Plan.Defining> plans = new ArrayList<>();
+        for (Statement drop : several.drops()) {
+            if (drop instanceof Statement.DropView view && !view.ifExists()) {
+                binding.catalog().named(view.view());
+            } else if (drop instanceof Statement.DropSequence sequence
+                    && !sequence.ifExists()
+                    && binding.catalog().sequences().find(sequence.sequence().text()) == null) {
+                throw new QueryException(
+                        QueryErrorCode.UNKNOWN_TABLE,
+                        "there is no sequence \"" + sequence.sequence().text() + "\"",
+                        sequence.sequence().position());
+            }
+            plans.add((Plan.Defining) other(drop));
+        }
+        return new Plan.InOrder(plans);
+    }
+
+    private Plan other(Statement written) {
+        Statement statement = new DefinitionBinder(binding).orOtherRenaming(written);
+        if (statement instanceof Statement.DropSeveral several) {
+            return drop(several);
+        } else if (statement instanceof Statement.CreateView create) {
             return new ViewDefinitionBinder(binding).create(create);
         } else if (statement instanceof Statement.RenameView rename) {
             return new ViewDefinitionBinder(binding).rename(rename);

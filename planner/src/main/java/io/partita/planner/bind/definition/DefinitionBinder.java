@@ -19,6 +19,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +27,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -93,12 +95,51 @@ public final class DefinitionBinder {
                 : new BoundStatement.Planned(new Plan.Unchanged());
     }
 
+    /** Each table is changed once, whichever of its indexes go. */
+    public Plan dropIndexes(List<Statement.DropIndex> drops) {
+        Map<String, List<Statement.DropIndex>> byTable = new LinkedHashMap<>();
+        for (Statement.DropIndex drop : drops) {
+            Optional.ofNullable(ownerOf(drop.index(), drop.ifExists()))
+                    .ifPresent(owner -> byTable.computeIfAbsent(owner.name(), first -> new ArrayList<>())
+                            .add(drop));
+        }
+        return byTable.isEmpty()
+                ? new Plan.Unchanged()
+                : new Plan.InOrder(byTable.entrySet().stream()
+                        .map(table -> new TableAlteration(catalog.table(table.getKey()), binding)
+                                .dropIndexes(table.getValue()))
+                        .toList());
+    }
+
+    /** PostgreSQL's ALTER TABLE also renames a view, a sequence or an index. Returns the statement that it means. */
+    public Statement orOtherRenaming(Statement statement) {
+        if (!binding.has(Meaning.WIDER_DEFINITIONS)
+                || !(statement instanceof Statement.AlterTable alter)
+                || alter.alterations().size() > 1
+                || !(alter.alterations().get(0) instanceof Alteration.RenameTo rename)) {
+            return statement;
+        }
+        Named named = names.colliding(alter.table());
+        if (named != null) {
+            return named instanceof View
+                    ? new Statement.RenameView(false, alter.table(), rename.name(), alter.position())
+                    : statement;
+        } else if (catalog.sequences().find(alter.table().text()) != null) {
+            return new Statement.RenameSequence(false, alter.table(), rename.name(), alter.position());
+        }
+        return ownerOf(alter.table(), true) == null
+                ? statement
+                : new Statement.RenameIndex(false, alter.table(), rename.name(), alter.position());
+    }
+
     private @Nullable Plan change(Statement statement) {
         if (statement instanceof Statement.CreateIndex create) {
             return new TableAlteration(catalog.table(create.table()), binding).bind(create);
         } else if (statement instanceof Statement.DropIndex drop) {
             SqlTable owner = drop.table().map(catalog::table).orElseGet(() -> ownerOf(drop.index(), drop.ifExists()));
-            return owner == null ? new Plan.Unchanged() : new TableAlteration(owner, binding).bind(drop);
+            return owner == null
+                    ? new Plan.Unchanged()
+                    : new TableAlteration(owner, binding).dropIndexes(List.of(drop));
         } else if (statement instanceof Statement.RenameIndex rename) {
             return changeIndex(
                     ownerOf(rename.index(), rename.ifExists()),

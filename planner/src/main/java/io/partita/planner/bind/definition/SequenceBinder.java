@@ -13,13 +13,16 @@ import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +53,10 @@ final class SequenceBinder {
                     alter.numbering(),
                     binding);
         } else if (statement instanceof Statement.RenameSequence rename) {
-            return new Plan.RenamingSequence(name(rename.sequence()), rename.ifExists(), name(rename.name()));
+            return rename(
+                    new Plan.RenamingSequence(name(rename.sequence()), rename.ifExists(), name(rename.name())),
+                    binding,
+                    rename.position());
         } else if (statement instanceof Statement.DropSequence drop) {
             return drop(drop, binding);
         }
@@ -75,6 +81,36 @@ final class SequenceBinder {
                             + "; add " + (ascends ? "MINVALUE " : "MAXVALUE ") + number,
                     options.position());
         }
+    }
+
+    /**
+     * The tables that draw from the sequence get its new name first, so no number is given twice. Their inserts fail until the sequence has
+     * followed. If the sequence may not be able to follow, they stay as they are, and the execution says why.
+     */
+    private static Plan rename(Plan.RenamingSequence plan, Binding binding, Position position) {
+        SqlCatalog catalog = binding.catalog();
+        if (!binding.has(Meaning.WIDER_DEFINITIONS)
+                || !catalog.capabilities().transactions()
+                || catalog.sequences().find(plan.name()) != null
+                || catalog.views().values().stream()
+                        .anyMatch(view -> view.query()
+                                .toLowerCase(Locale.ROOT)
+                                .contains(plan.sequence().toLowerCase(Locale.ROOT)))) {
+            return plan;
+        }
+        List<SqlTable> tables = tablesThatDraw(plan.sequence(), binding);
+        boolean hasOtherOwner = DefinedNames.tables(catalog)
+                .anyMatch(table -> columnsThatDraw(table, plan.sequence()).isEmpty()
+                        && table.rules().sequences().stream().anyMatch(plan.sequence()::equalsIgnoreCase));
+        if (hasOtherOwner || tables.stream().anyMatch(table -> TableTraits.identityRange(table.definition()) >= 0)) {
+            return plan;
+        }
+        return new Plan.InOrder(Stream.concat(
+                        tables.stream()
+                                .map(table -> new TableAlteration(table, binding)
+                                        .follow(plan, columnsThatDraw(table, plan.sequence()), position)),
+                        Stream.of(plan))
+                .toList());
     }
 
     /** With CASCADE, the columns that draw from the sequence lose their defaults first. */

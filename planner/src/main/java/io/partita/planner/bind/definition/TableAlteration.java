@@ -1,6 +1,7 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -29,6 +30,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that change one table: ALTER TABLE, COMMENT ON, CREATE INDEX and DROP INDEX. */
@@ -109,6 +112,25 @@ final class TableAlteration {
         return plan(column.position());
     }
 
+    /** Lets the columns that draw from a sequence, and the table's claim to it, follow its new name. */
+    Plan.Defining follow(Plan.RenamingSequence renaming, List<Identifier> drawing, Position position) {
+        String name = renaming.name().toLowerCase(Locale.ROOT);
+        Pattern former = Pattern.compile("(?iu)'(\"?public\"?\\.)?\"?"
+                + Pattern.quote(renaming.sequence().replace("'", "''")) + "\"?'");
+        String literal = Matcher.quoteReplacement("'" + name.replace("'", "''") + "'");
+        for (Identifier column : drawing) {
+            TableDraft.Slot slot = draft.existing(column);
+            ColumnDefault old = slot.definition.byDefault();
+            slot.definition = slot.definition.withDefault(
+                    old instanceof ColumnDefault.Identity identity
+                            ? new ColumnDefault.Identity(identity.always(), name)
+                            : new ColumnDefault.Value(former.matcher(((ColumnDefault.Value) old).expression())
+                                    .replaceAll(literal)));
+        }
+        draft.sequences.replaceAll(owned -> owned.equalsIgnoreCase(renaming.sequence()) ? name : owned);
+        return plan(position);
+    }
+
     /** Drops the defaults of the columns that draw from a sequence, and the table's claim to it. */
     Plan.Defining disown(String sequence, List<Identifier> drawing, Position position) {
         drawing.forEach(column -> columns.setDefault(column, Optional.empty()));
@@ -116,8 +138,12 @@ final class TableAlteration {
         return plan(position);
     }
 
+    Plan.Defining dropIndexes(List<Statement.DropIndex> drops) {
+        return bind(drops.stream().map(this::alteration).toList(), drops.get(0).position());
+    }
+
     /** With its table, DROP INDEX is also MySQL's statement for dropping a unique constraint. */
-    Plan.Defining bind(Statement.DropIndex drop) {
+    private Alteration alteration(Statement.DropIndex drop) {
         String name = constraints.find(drop.index());
         if (drop.table().isEmpty()
                 && draft.constraints.stream()
@@ -130,9 +156,7 @@ final class TableAlteration {
                             + DefinitionText.name(table.name()) + " DROP CONSTRAINT " + DefinitionText.name(name),
                     drop.index().position());
         }
-        return bind(
-                List.of(new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position())),
-                drop.position());
+        return new Alteration.DropTableIndex(drop.ifExists(), drop.index(), drop.position());
     }
 
     /** The plan of a change to each column of some enums or domains. */

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
 
     private static final Set<String> UNSUPPORTED = Set.of(
+            "TIMETZ",
+            "TIME WITH TIME ZONE",
+            "VARBIT",
+            "BIT VARYING",
             "TSVECTOR",
             "TSQUERY",
             "REGCONFIG",
@@ -65,8 +69,7 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
         if (!isArray && UNSUPPORTED.contains(base.name())) {
             throw binding.unsupported(
                     QueryErrorCode.INVALID_STATEMENT,
-                    "the type " + base.name()
-                            + " is not supported, nor are other types of text search, geometry, ranges and extensions; use TEXT or JSONB",
+                    "the type " + base.name() + " is not supported; use TEXT or JSONB",
                     written.position());
         }
         return new ResolvedType(isArray ? base.array() : base, user);

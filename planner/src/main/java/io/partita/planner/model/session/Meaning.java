@@ -4,7 +4,8 @@ package io.partita.planner.model.session;
 public enum Meaning {
     /** What Partita leaves out is refused with 0A000, and not as a mistake in the statement. */
     UNSUPPORTED_STATE,
-    /** A table may have several SERIAL columns. An index on JSON, and INITIALLY DEFERRED on a unique constraint, only warn. */
+    /** A table may have several SERIAL columns, and ALTER TABLE renames sequences, views and indexes too.
+     * An index on JSON, and INITIALLY DEFERRED on a unique constraint, only warn. */
     WIDER_DEFINITIONS,
     /** The quotient of whole numbers is cut to a whole number. */
     WHOLE_DIVISION,

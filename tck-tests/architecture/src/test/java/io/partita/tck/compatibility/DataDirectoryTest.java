@@ -91,6 +91,22 @@ class DataDirectoryTest {
     }
 
     @Test
+    void withEnumsDomainsAndGeneratedColumns() throws Exception {
+        Released.unpack("types.tgz", directory);
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("types"));
+                Statement statement = connection.createStatement()) {
+            assertThatThrownBy(() -> statement.execute("UPDATE cups SET fill = 101"))
+                    .hasMessageContaining("percent_check");
+            connection.setAutoCommit(false);
+            statement.execute("UPDATE cups SET fill = 30, shelf = 2");
+            ResultSet rows = statement.executeQuery("SELECT room FROM cups WHERE size > 'small'::size");
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isEqualTo(70);
+            assertThatThrownBy(connection::commit).hasMessageContaining("cups_shelf_fkey");
+        }
+    }
+
+    @Test
     void withOrderedKeys() throws Exception {
         Released.unpack("ordered.tgz", directory);
         checkOrderedEvents("jdbc:partita:file:" + directory.resolve("ordered"));
