@@ -3,18 +3,14 @@ package io.partita.planner.execute;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.read.Cursor;
-import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StarColumns;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.SqlType;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of {@code SELECT *}: the columns that are known, and what else the first page of items has. */
@@ -23,23 +19,20 @@ final class AttributeRows implements RowCursor {
     private static final int MAX_EXAMINED = 1_000;
 
     private final Cursor<Item> items;
-    private final HiddenAttributes hidden;
+    private final Execution execution;
     private final Deque<Item> examined;
-    private final List<ColumnDescription> columns = new ArrayList<>();
-    private final Set<String> names = new HashSet<>();
+    private final List<ColumnDescription> columns;
+    private @Nullable HiddenAttributes hidden;
     private Item item = Item.EMPTY;
 
-    AttributeRows(Cursor<Item> items, SqlTable table, Execution execution) {
+    AttributeRows(Cursor<Item> items, SqlTable table, StarColumns known, Execution execution) {
         this.items = items;
 
         this.examined = firstPage(items);
-        for (Column column : table.columns()) {
-            add(column.name(), column.type(), table);
-        }
-        InferredTypes.of(examined, Set.copyOf(names)).forEach((name, type) -> add(name, type, table));
-        this.hidden = new HiddenAttributes(columns, execution);
+        this.columns = known.with(examined, table);
+        this.execution = execution;
         if (columns.size() >= InferredTypes.MAX_ATTRIBUTES) {
-            examined.forEach(hidden::check);
+            examined.forEach(this::check);
         }
     }
 
@@ -53,12 +46,9 @@ final class AttributeRows implements RowCursor {
         return page;
     }
 
-    private void add(String name, SqlType type, SqlTable table) {
-        if (names.add(name)) {
-            columns.add(new ColumnDescription(name, type, table.name(), name)
-                    .required(table.requiresInStar(name))
-                    .withForm(table.form(name)));
-        }
+    private void check(Item later) {
+        hidden = hidden == null ? new HiddenAttributes(columns, execution) : hidden;
+        hidden.check(later);
     }
 
     @Override
@@ -72,7 +62,7 @@ final class AttributeRows implements RowCursor {
         if (next == null) {
             next = items.next();
             if (next != null) {
-                hidden.check(next);
+                check(next);
             }
         }
         if (next == null) {

@@ -8,6 +8,7 @@ import io.partita.planner.execute.read.Demand;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.StarColumns;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -121,7 +122,10 @@ final class RowOpener {
         Cursor<Row> input = items.open(node.input(), demand);
         try {
             return new AttributeRows(
-                    input.map(row -> ((ItemRow) row).item()), catalog.withSample(node.table()), context.execution());
+                    input.map(row -> ((ItemRow) row).item()),
+                    node.table(),
+                    StarColumns.of(node.table(), catalog.samples()),
+                    context.execution());
         } catch (RuntimeException failure) {
             input.close();
             throw failure;

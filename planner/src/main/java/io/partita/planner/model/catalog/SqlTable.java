@@ -143,9 +143,12 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
 
     /** The column of exactly this name. */
     public Optional<Column> column(String attribute) {
-        return columns.stream()
-                .filter(column -> column.name().equals(attribute))
-                .findFirst();
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).name().equals(attribute)) {
+                return Optional.of(columns.get(i));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether a column holds timestamps, of whichever kind. */

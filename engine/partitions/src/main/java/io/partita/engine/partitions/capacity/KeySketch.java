@@ -1,11 +1,11 @@
 package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.api.item.AttributeValue;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * The most used keys, in a fixed number of counters. A new key takes over the lightest counter, as in the Space-Saving algorithm of Metwally, Agrawal
@@ -14,7 +14,10 @@ import java.util.Objects;
 final class KeySketch {
     private static final int COUNTERS = 64;
 
-    private final Map<AttributeValue, Counter> counters = new LinkedHashMap<>();
+    private final Map<AttributeValue, Counter> counters = new HashMap<>();
+
+    /** The same counters, the oldest first. With evenly used keys, nearly every sample searches them all. */
+    private final List<Counter> byAge = new ArrayList<>();
 
     /** What a key has had for certain since it got its counter. */
     record Use(AttributeValue key, double units, long refusals) {
@@ -22,17 +25,23 @@ final class KeySketch {
     }
 
     private static final class Counter {
+        private final AttributeValue key;
         private double weight;
         private double units;
         private long refusals;
+
+        Counter(AttributeValue key) {
+            this.key = key;
+        }
     }
 
     void add(AttributeValue key, double units, long refusals) {
         Counter counter = counters.get(key);
         if (counter == null) {
-            counter = new Counter();
+            counter = new Counter(key);
             counter.weight = counters.size() < COUNTERS ? 0 : evict();
             counters.put(key, counter);
+            byAge.add(counter);
         }
         counter.weight += units + refusals;
         counter.units += units;
@@ -40,13 +49,13 @@ final class KeySketch {
     }
 
     private double evict() {
-        Map.Entry<AttributeValue, Counter> lightest = null;
-        for (Map.Entry<AttributeValue, Counter> entry : counters.entrySet()) {
-            if (lightest == null || entry.getValue().weight < lightest.getValue().weight) {
-                lightest = entry;
+        int lightest = 0;
+        for (int i = 1; i < byAge.size(); i++) {
+            if (byAge.get(i).weight < byAge.get(lightest).weight) {
+                lightest = i;
             }
         }
-        return counters.remove(Objects.requireNonNull(lightest).getKey()).weight;
+        return counters.remove(byAge.remove(lightest).key).weight;
     }
 
     void addAll(List<Use> uses) {
@@ -55,8 +64,8 @@ final class KeySketch {
 
     /** The hottest first. */
     List<Use> uses() {
-        return counters.entrySet().stream()
-                .map(entry -> new Use(entry.getKey(), entry.getValue().units, entry.getValue().refusals))
+        return byAge.stream()
+                .map(counter -> new Use(counter.key, counter.units, counter.refusals))
                 .sorted(Use.HOTTEST_FIRST)
                 .toList();
     }
