@@ -33,6 +33,9 @@ final class PlanCache {
             .executor(Runnable::run)
             .build();
 
+    /** The hashes of texts that were found by their shape lately. A race only makes one more search by shape. */
+    private final int[] recentTexts = new int[256];
+
     private static <V> Cache<TextKey, V> bounded() {
         return Caffeine.newBuilder()
                 .maximumWeight(MOST_CHARACTERS)
@@ -83,6 +86,15 @@ final class PlanCache {
 
     void put(String text, SessionOptions options, long version, CompiledStatement statement) {
         byText.put(TextKey.of(text, options), new Entry(statement, List.of(), version));
+    }
+
+    /** Keeps a statement by its text if that comes again soon, as that of a prepared statement does in a session. */
+    void putIfRepeated(String text, SessionOptions options, long version, CompiledStatement statement) {
+        int slot = Math.floorMod(text.hashCode(), recentTexts.length);
+        if (recentTexts[slot] == text.hashCode()) {
+            put(text, options, version, statement);
+        }
+        recentTexts[slot] = text.hashCode();
     }
 
     /** The statement of this shape, with the literals of this text. */

@@ -39,6 +39,7 @@ public final class StatementCompiler {
         if (shape != null) {
             CompiledStatement sibling = cache.find(shape, options, version);
             if (sibling != null) {
+                cache.putIfRepeated(text, options, version, sibling);
                 return sibling;
             }
         }
