@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Libraries that choose their SQL by the database, and are told nothing but a URL with the dialect postgresql. */
-@Timeout(600)
+@Timeout(300)
 public class PostgresqlLibrariesTest extends SharedDatabase {
     private static final String PROCESS = "approval.bpmn20.xml";
 

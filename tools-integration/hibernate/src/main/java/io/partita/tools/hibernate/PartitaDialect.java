@@ -52,7 +52,7 @@ public final class PartitaDialect extends Dialect {
 
     private static final Pattern CONSTRAINT = Pattern.compile("(?:constraint|foreign key) \"([^\"]+)\"");
 
-    private boolean foldsNames;
+    private boolean isPostgresql;
 
     public PartitaDialect() {
         super(DatabaseVersion.make(0, 1));
@@ -67,7 +67,7 @@ public final class PartitaDialect extends Dialect {
     @Override
     public IdentifierHelper buildIdentifierHelper(IdentifierHelperBuilder builder, DatabaseMetaData metadata)
             throws SQLException {
-        foldsNames = metadata != null && metadata.storesLowerCaseIdentifiers();
+        isPostgresql = metadata != null && metadata.getDatabaseProductName().equals("PostgreSQL");
         return super.buildIdentifierHelper(builder, metadata);
     }
 
@@ -99,7 +99,20 @@ public final class PartitaDialect extends Dialect {
     public boolean equivalentTypes(int mapped, int reported) {
         return ((mapped == SqlTypes.JSON || mapped == SqlTypes.ARRAY) && reported == SqlTypes.VARCHAR)
                 || (mapped == SqlTypes.ARRAY && reported == SqlTypes.VARBINARY)
+                || (isPostgresql && reportedType(mapped) == reported)
                 || super.equivalentTypes(mapped, reported);
+    }
+
+    /** The driver reports a family of types by one code. In the dialect sql, Hibernate knows the members by their names. */
+    private static int reportedType(int mapped) {
+        return switch (mapped) {
+            case SqlTypes.NCHAR -> SqlTypes.CHAR;
+            case SqlTypes.CLOB, SqlTypes.NCLOB -> SqlTypes.VARCHAR;
+            case SqlTypes.TINYINT, SqlTypes.SMALLINT -> SqlTypes.INTEGER;
+            case SqlTypes.BINARY, SqlTypes.BLOB -> SqlTypes.VARBINARY;
+            case SqlTypes.TIMESTAMP_UTC, SqlTypes.TIMESTAMP_WITH_TIMEZONE -> SqlTypes.TIMESTAMP;
+            default -> mapped;
+        };
     }
 
     @Override
@@ -213,7 +226,7 @@ public final class PartitaDialect extends Dialect {
 
     @Override
     public Exporter<Table> getTableExporter() {
-        return new KeyedTables(this, foldsNames);
+        return new KeyedTables(this, isPostgresql);
     }
 
     @Override

@@ -142,15 +142,26 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         }
     }
 
+    @Override
+    public String getDatabaseChangeLogTableName() {
+        return folded(super.getDatabaseChangeLogTableName());
+    }
+
+    @Override
+    public String getDatabaseChangeLogLockTableName() {
+        return folded(super.getDatabaseChangeLogLockTableName());
+    }
+
+    private String folded(String name) {
+        return isPostgresql ? name.toLowerCase(Locale.ROOT) : name;
+    }
+
     /** Names are stored as they are written, unless the dialect puts them in lower case. */
     @Override
     public String correctObjectName(String name, Class<? extends DatabaseObject> type) {
-        return isPostgresql
-                        && name != null
-                        && quotingStrategy != ObjectQuotingStrategy.QUOTE_ALL_OBJECTS
-                        && !isQuotedForCase(name)
-                ? name.toLowerCase(Locale.ROOT)
-                : name;
+        return name == null || quotingStrategy == ObjectQuotingStrategy.QUOTE_ALL_OBJECTS || isQuotedForCase(name)
+                ? name
+                : folded(name);
     }
 
     @Override
