@@ -267,6 +267,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.LIMITS);
     }
 
+    public void setWriteLocks(boolean value) {
+        put(properties, ConnectionProperty.WRITE_LOCKS, String.valueOf(value));
+    }
+
+    public boolean isWriteLocks() {
+        return Boolean.parseBoolean(get(ConnectionProperty.WRITE_LOCKS));
+    }
+
     public void setLockTimeout(int value) {
         put(properties, ConnectionProperty.LOCK_TIMEOUT, String.valueOf(value));
     }

@@ -95,7 +95,8 @@ public final class QueryEngine implements AutoCloseable {
                 store,
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock, timer),
-                () -> UUID.randomUUID().toString());
+                () -> UUID.randomUUID().toString(),
+                workers.pause());
         this.executor = new PlanExecutor(
                 transactions,
                 catalog,

@@ -88,6 +88,11 @@ public enum ConnectionProperty {
             "store",
             "store|amazon",
             "Whose limits apply: amazon refuses transactions and table names that Amazon DynamoDB would refuse."),
+    WRITE_LOCKS(
+            "writeLocks",
+            "false",
+            "false|true",
+            "Whether a write locks its row until its transaction ends, so that the next writer waits."),
     LOCK_TIMEOUT(
             "lockTimeout",
             "30",

@@ -20,8 +20,13 @@ import org.jspecify.annotations.Nullable;
 /** A checked value for every connection property. Immutable. */
 public final class ConnectionSettings {
     /** The defaults of a dialect with {@link Meaning#STRICT_STATEMENTS}. */
-    private static final Map<ConnectionProperty, String> STRICT =
-            Map.of(ConnectionProperty.ATOMIC_STATEMENTS, "always", ConnectionProperty.CONSISTENT_READS, "true");
+    private static final Map<ConnectionProperty, String> STRICT = Map.of(
+            ConnectionProperty.ATOMIC_STATEMENTS,
+            "always",
+            ConnectionProperty.CONSISTENT_READS,
+            "true",
+            ConnectionProperty.WRITE_LOCKS,
+            "true");
 
     public static final ConnectionSettings DEFAULT = new ConnectionSettings(new EnumMap<>(ConnectionProperty.class));
 
@@ -121,7 +126,8 @@ public final class ConnectionSettings {
                         TransactionOptions.AtomicStatements.valueOf(
                                 text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
                         Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT)),
-                        Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE))),
+                        Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE)),
+                        is(ConnectionProperty.WRITE_LOCKS)),
                 is(ConnectionProperty.HIDE_EXPIRED),
                 new ThrottleOptions(
                         is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,

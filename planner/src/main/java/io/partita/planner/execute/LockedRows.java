@@ -7,8 +7,9 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.planner.execute.lock.LockOwner;
+import io.partita.planner.execute.lock.TransactionLocks;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.Demand;
@@ -108,7 +109,7 @@ final class LockedRows {
             throw QueryException.of(failure);
         } finally {
             memory.release();
-            provisional.forEach(id -> transaction.locks().release(id.table(), id.key()));
+            provisional.forEach(id -> transaction.locks().releaseRecorded(id.lock(mode())));
         }
     }
 
@@ -144,7 +145,7 @@ final class LockedRows {
                     .limit(most)
                     .flatMap(row -> row.items().stream())
                     .distinct()
-                    .filter(id -> !transaction.locks().holds(id.table(), id.key()))
+                    .filter(id -> !transaction.locks().items().holds(id.table(), id.key()))
                     .count());
         }
         long gained = 0;
@@ -152,6 +153,10 @@ final class LockedRows {
             gained += candidates.get(i).items().stream().allMatch(this::lock) ? 1 : 0;
         }
         return gained;
+    }
+
+    private LockMode mode() {
+        return plan.isExclusive() ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE;
     }
 
     private boolean isLocked(LockedRow row) {
@@ -164,8 +169,8 @@ final class LockedRows {
         }
         Execution execution = context.execution();
         execution.checkRunning();
-        LockOwner owner = transaction.locks();
-        boolean isNew = !owner.holds(id.table(), id.key());
+        TransactionLocks owner = transaction.locks();
+        boolean isNew = !owner.items().holds(id.table(), id.key());
         transaction.requireRoomForLocks(isNew ? 1 : 0);
         if (!acquire(owner, id)) {
             if (!plan.skipsLocked()) {
@@ -184,10 +189,10 @@ final class LockedRows {
     }
 
     /** A user who may not use the table of locks gets only the check at commit, unless the clause says how to wait. */
-    private boolean acquire(LockOwner owner, ItemId id) {
+    private boolean acquire(TransactionLocks owner, ItemId id) {
         Execution execution = context.execution();
         try {
-            return isDenied || execution.apply(() -> owner.acquire(id.table(), id.key(), plan.isExclusive(), waiting));
+            return isDenied || execution.apply(() -> owner.lockRecorded(id.lock(mode()), waiting));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.ACCESS_DENIED || plan.skipsLocked() || plan.patience() != null) {
                 throw failure;

@@ -4,6 +4,9 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.execute.advice.OrderAdvice;
 import io.partita.planner.execute.change.TableChanges;
@@ -53,6 +56,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -193,7 +197,7 @@ public final class PlanExecutor {
      */
     public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
         if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
-            checkColumns(writing.write(), execution);
+            beginWrite(writing.write(), execution);
             List<BatchResult> results = WriteExecutor.executeEach(
                             writing.write(),
                             forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
@@ -215,8 +219,8 @@ public final class PlanExecutor {
     private PlanExecutor forEachRow(WritePlan write, Execution execution) {
         return ConstrainedWrites.areNeeded(write)
                 ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
-                        .forEachRow(transaction, store))
-                : this;
+                        .forEachRow(transaction, direct(execution).store))
+                : direct(execution);
     }
 
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
@@ -389,10 +393,20 @@ public final class PlanExecutor {
         }
     }
 
-    private void checkColumns(WritePlan write, Execution execution) {
-        if (transaction != null && transaction.readsEarlierState(true)) {
-            transaction.checkColumns(write.table(), catalog, execution);
+    private void beginWrite(WritePlan write, Execution execution) {
+        if (transaction != null) {
+            transaction.beginWrite(execution);
+            if (transaction.readsEarlierState(true)) {
+                transaction.checkColumns(write.table(), catalog, execution);
+            }
         }
+    }
+
+    /** The same for writes that get no transaction of their own. */
+    private PlanExecutor direct(Execution execution) {
+        return transaction == null && execution.options().transactions().locksWrites()
+                ? on(transactions.withoutTransaction(store, execution))
+                : this;
     }
 
     /** Whether a write needs a transaction of its own to be atomic, and the session wants one. */
@@ -404,18 +418,18 @@ public final class PlanExecutor {
 
     /** @param ending finishes the check of the constraints in a transaction, at once or later */
     Outcome write(Plan.Writing plan, Arguments arguments, Execution execution, Consumer<StatementRules.Step> ending) {
-        checkColumns(plan.write(), execution);
+        beginWrite(plan.write(), execution);
         Function<ItemStore, Outcome> statement = own -> on(own).writeItems(plan, arguments, execution);
         Outcome outcome;
         if (ConstrainedWrites.areNeeded(plan.write())) {
             ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
             outcome = transaction == null
-                    ? constrained.alone(transactions.store(), statement)
+                    ? constrained.alone(transactions.withoutTransaction(transactions.store(), execution), statement)
                     : constrained.inTransaction(transaction, store, statement, ending);
         } else if (needsTransaction(plan.write(), execution)) {
             outcome = atomic(execution).execute(plan.write(), null, statement);
         } else {
-            return writeItems(plan, arguments, execution);
+            return direct(execution).writeItems(plan, arguments, execution);
         }
         // A sample that was taken before the commit lacks its writes.
         catalog.wrote(plan.write().table().name(), 0);
@@ -438,7 +452,12 @@ public final class PlanExecutor {
 
     private Written written(WritePlan write, ReadContext context) {
         if (write instanceof WritePlan.Steps steps) {
-            return StepsWriter.execute(steps, step -> found(step, context), context, catalog.sequences());
+            return StepsWriter.execute(
+                    steps,
+                    step -> found(step, context),
+                    rows -> lockRows(steps.table().name(), rows),
+                    context,
+                    catalog.sequences());
         } else if (write instanceof WritePlan.EachFound found) {
             return WriteExecutor.execute(found, () -> found(found, context), context);
         }
@@ -455,6 +474,12 @@ public final class PlanExecutor {
         try (QueriedItems items = new QueriedItems(allRows(put.query(), context), put.attributes())) {
             return WriteExecutor.execute(put, items, context, catalog.sequences());
         }
+    }
+
+    private boolean lockRows(String table, Set<PrimaryKey> rows) {
+        Transaction open = transaction == null ? AtomicStatement.transactionOf(store) : transaction;
+        return open != null
+                && open.current().lock(rows.stream().map(key -> new Lock(table, key, LockMode.FOR_NO_KEY_UPDATE)));
     }
 
     /** The rows of the query of a write, with scans of its own; null if it has no query. */

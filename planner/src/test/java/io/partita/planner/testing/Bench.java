@@ -162,7 +162,8 @@ public final class Bench implements AutoCloseable {
                 store,
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock(), (delay, task) -> {}),
-                () -> UUID.randomUUID().toString());
+                () -> UUID.randomUUID().toString(),
+                duration -> {});
         return new PlanExecutor(transactions, catalog, workers, clock(), new CatalogTexts(catalog), null);
     }
 

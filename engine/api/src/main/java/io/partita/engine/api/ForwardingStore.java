@@ -3,6 +3,8 @@ package io.partita.engine.api;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -116,6 +118,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return delegate.transactWrite(request);
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return delegate.lock(request);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -175,6 +177,15 @@ public interface ItemStore extends AutoCloseable {
      */
     default List<GetResponse> transactGet(TransactGetRequest request) {
         throw noTransactions();
+    }
+
+    /**
+     * Takes, awaits or ends locks.
+     *
+     * @throws StoreException NOT_SUPPORTED except on Partita's engine, and while a cluster has a node of an older release
+     */
+    default LockAnswer lock(LockRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no queues of locks");
     }
 
     private StoreException noTransactions() {

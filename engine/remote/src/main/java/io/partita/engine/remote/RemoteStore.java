@@ -4,6 +4,8 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -39,6 +41,7 @@ import io.partita.engine.remote.item.ExactCounts;
 import io.partita.engine.remote.item.FailedConditions;
 import io.partita.engine.remote.item.RemoteItemReads;
 import io.partita.engine.remote.item.RemoteItemWrites;
+import io.partita.engine.remote.item.RemoteLocks;
 import io.partita.engine.remote.item.RemotePageReads;
 import io.partita.engine.remote.item.RemoteSnapshots;
 import io.partita.engine.remote.item.RemoteTransactions;
@@ -174,6 +177,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactions.write(request);
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return new RemoteLocks(nodes, probe).answer(request);
     }
 
     @Override

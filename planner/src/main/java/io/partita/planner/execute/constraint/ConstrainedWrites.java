@@ -191,10 +191,9 @@ public final class ConstrainedWrites implements StatementRules {
     }
 
     private List<WriteOutcome> commit(List<WriteRequest> group) {
-        List<WriteRequest> expected = plan.failsOnDuplicates()
-                ? guarded(() -> new NewRows(plan.table(), relatives, context, writeId()).writes(group))
-                : null;
-        return expected != null && atomic.tryCommit(expected)
+        NewRows rows = plan.failsOnDuplicates() ? new NewRows(plan.table(), relatives, context, writeId()) : null;
+        List<WriteRequest> expected = rows == null ? null : guarded(() -> rows.writes(group));
+        return expected != null && atomic.tryCommit(expected, rows::locks)
                 ? Collections.nCopies(group.size(), new WriteOutcome.Done(new WriteResponse(null, Consumed.NOTHING)))
                 : atomic.executeWhole(plan, this, store -> store.writeEach(group));
     }

@@ -4,6 +4,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -112,6 +114,10 @@ final class Enforcement {
             UniqueKey primary = UniqueKey.primary(table);
             newRows.forEach(row -> primary.otherPlaces(row, arguments).forEach(place -> keys.add(place.key())));
         }
+        items.lock(requests.stream()
+                .filter(request -> request instanceof WriteRequest.Delete && foreignKeys.hasChildren(table))
+                .map(request -> ItemId.of(table.definition().key(), request).lock(LockMode.FOR_UPDATE)));
+        items.lock(keys.stream().map(key -> new Lock(table.name(), key, LockMode.FOR_NO_KEY_UPDATE)));
         items.fetch(table.name(), table.definition().key(), keys);
         if (requests.size() > 1) {
             uniques.fetch(table, newRows);

@@ -6,6 +6,8 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.parser.syntax.ConstraintClause.Action;
@@ -31,6 +33,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps links and stamps in step with the rows, carries out the actions of foreign keys, and checks them when a statement ends. */
@@ -64,6 +67,13 @@ final class ForeignKeys {
         this.defaults = defaults;
         this.arguments = arguments;
         this.write = write;
+    }
+
+    /** Whether a foreign key refers to a table. A delete then waits for new children before it holds up the writers of its row. */
+    boolean hasChildren(SqlTable table) {
+        return !table.rules().referrers().isEmpty()
+                || table.rules().all(ForeignKey.class).stream()
+                        .anyMatch(key -> key.parent().equals(table.name()));
     }
 
     /** Follows changes. The actions among this change further rows, which the caller passes in next. */
@@ -122,6 +132,7 @@ final class ForeignKeys {
             removeStamps(reference, change.before());
             return;
         }
+        items.lock(change.id(change.before()), LockMode.FOR_UPDATE);
         Action action = change.after() == null
                 ? reference.key().onDelete()
                 : reference.key().onUpdate();
@@ -185,6 +196,8 @@ final class ForeignKeys {
         items.depend(stamp, Guards.IDENTITY);
         Predicate<PrimaryKey> verified = key -> {
             ItemId id = new ItemId(child.name(), key);
+            boolean cascades = reference.key().onDelete() == Action.CASCADE && hasChildren(child);
+            items.lock(id, cascades ? LockMode.FOR_UPDATE : LockMode.FOR_NO_KEY_UPDATE);
             return !reference.refersTo(items.read(id), parent, arguments) || visitor.test(id);
         };
         if (reference.key().hasLinks()) {
@@ -208,6 +221,11 @@ final class ForeignKeys {
      */
     void finish() {
         lostParents.forEach(lost -> checkOrDefer(lost, ForeignKeys::checkChildless));
+        // A parent whose key is known is locked first, and so is read only once.
+        items.lock(newChildren.stream()
+                .filter(found -> found.reference().guard() == null)
+                .flatMap(found -> Stream.ofNullable(found.reference().firstRead(found.row())))
+                .map(parent -> parent.lock(LockMode.FOR_KEY_SHARE)));
         if (newChildren.size() > 1) {
             IdentityHashMap<Reference, List<ItemId>> reads = new IdentityHashMap<>();
             newChildren.forEach(found -> Optional.ofNullable(found.reference().firstRead(found.row()))
@@ -271,11 +289,17 @@ final class ForeignKeys {
                 new ItemId(child.name(), KeyValues.of(child.definition().key(), found.row())))))) {
             return;
         }
-        Item parent = reference.findParent(found.row(), items::read, arguments);
+        SqlTable table = reference.parent();
+        Item parent = items.findLocked(
+                reader -> reference.findParent(found.row(), reader, arguments),
+                row -> row == null
+                        ? List.of()
+                        : List.of(new Lock(
+                                table.name(), KeyValues.of(table.definition().key(), row), LockMode.FOR_KEY_SHARE)));
         if (parent == null) {
             throw ConstraintErrors.orphan(reference, found.row());
         }
-        SqlTable table = reference.parent();
+
         items.require(
                 new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
                 reference.unchanged(parent),

@@ -5,6 +5,8 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -13,6 +15,7 @@ import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +54,21 @@ final class NewRows {
             }
         }
         return List.copyOf(writes.values());
+    }
+
+    /** The locks of those writes. A parent is only checked for being there, and links and stamps have no condition to fail. */
+    List<Lock> locks() {
+        List<Lock> locks = new ArrayList<>();
+        writes.forEach((id, request) -> {
+            Condition condition = request.options().condition();
+            if (condition != null) {
+                locks.add(id.lock(
+                        condition instanceof Condition.NotExists
+                                ? LockMode.FOR_NO_KEY_UPDATE
+                                : LockMode.FOR_KEY_SHARE));
+            }
+        });
+        return locks;
     }
 
     private boolean add(WriteRequest.Put put) {

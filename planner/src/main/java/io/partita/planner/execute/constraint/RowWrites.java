@@ -6,6 +6,7 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -13,7 +14,6 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.KeyValidation;
-import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.CurrentItems;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.execute.write.WriteKeys;
@@ -48,17 +48,13 @@ final class RowWrites {
     }
 
     static PrimaryKey key(SqlTable table, WriteRequest request) {
-        if (request instanceof WriteRequest.Put put) {
-            return KeyValues.of(table.definition().key(), put.item());
-        } else if (request instanceof WriteRequest.Check check) {
-            return check.key();
-        }
-        return request instanceof WriteRequest.UpdateItem update ? update.key() : ((WriteRequest.Delete) request).key();
+        return ItemId.of(table.definition().key(), request).key();
     }
 
     WriteResponse write(SqlTable table, WriteRequest request) {
         ItemId id = new ItemId(table.name(), key(table, request));
         KeyValidation.check(table.definition().key(), id.key());
+        items.lock(id, LockMode.FOR_NO_KEY_UPDATE);
         Item before = items.read(id);
         Condition condition = request.options().condition();
         if (condition != null && !condition.test(before == null ? Item.EMPTY : before)) {
@@ -154,6 +150,7 @@ final class RowWrites {
                     new RowChange(wanted.table(), wanted.before(), spellings.withKey(wanted.table(), wanted.after()));
             all.add(change);
             ItemId id = change.id(change.after());
+            items.lock(id, LockMode.FOR_NO_KEY_UPDATE);
             if (items.read(id) != null) {
                 throw WriteKeys.duplicate(change.table(), change.after());
             }

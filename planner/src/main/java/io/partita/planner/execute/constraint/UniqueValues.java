@@ -4,6 +4,8 @@ import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.transaction.CurrentItems;
@@ -64,13 +66,21 @@ final class UniqueValues {
     }
 
     private void fetch(List<WantedValue> claims) {
+        items.lock(places(claims.stream()).map(UniqueValues::lock));
         if (claims.size() > 1) {
-            claims.stream()
-                    .flatMap(claim -> Stream.concat(
-                            Stream.of(claim.guard()), claim.key().otherPlaces(claim.row(), arguments).stream()))
+            places(claims.stream())
                     .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
                     .forEach((table, keys) -> fetch(table, keys));
         }
+    }
+
+    private Stream<ItemId> places(Stream<WantedValue> claims) {
+        return claims.flatMap(claim ->
+                Stream.concat(Stream.of(claim.guard()), claim.key().otherPlaces(claim.row(), arguments).stream()));
+    }
+
+    private static Lock lock(ItemId id) {
+        return id.lock(LockMode.FOR_NO_KEY_UPDATE);
     }
 
     private void fetch(String guards, List<PrimaryKey> keys) {
@@ -87,11 +97,20 @@ final class UniqueValues {
     /** The row that has a value of a new one in one of some constraints, or null. */
     @Nullable
     Item holder(SqlTable table, Set<String> constraints, Item row) {
-        return UniqueKey.guarded(table)
+        List<UniqueKey> keys = UniqueKey.guarded(table)
                 .filter(key -> constraints.contains(key.name()))
-                .flatMap(key -> key.holders(row, items::read, arguments))
-                .findFirst()
-                .orElse(null);
+                .toList();
+        return items.findLocked(
+                reader -> keys.stream()
+                        .flatMap(key -> key.holders(row, reader, arguments))
+                        .findFirst()
+                        .orElse(null),
+                holder -> holder == null
+                        ? places(keys.stream().flatMap(key -> claims(key, row)))
+                                .map(UniqueValues::lock)
+                                .toList()
+                        : List.of(lock(new ItemId(
+                                table.name(), KeyValues.of(table.definition().key(), holder)))));
     }
 
     /**

@@ -8,6 +8,8 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -18,6 +20,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +69,18 @@ record LockItem(String id, @Nullable String version, boolean isExclusive, Map<St
         String text = ValueJson.of(key.partition()) + (key.sort() == null ? "" : "," + ValueJson.of(key.sort()));
         byte[] digest = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
         return table + "/" + Base64.getUrlEncoder().withoutPadding().encodeToString(digest);
+    }
+
+    /**
+     * The items that stand for the lock of a write. An item has only two modes, so the keys of a row have an item of their own. New children
+     * share that one, and leave the row to its writers.
+     */
+    static List<String> ids(Lock lock) {
+        String row = id(lock.table(), Objects.requireNonNull(lock.key()));
+        String keys = row + "/keys";
+        return lock.mode() == LockMode.FOR_UPDATE
+                ? List.of(keys, row)
+                : List.of(lock.mode() == LockMode.FOR_KEY_SHARE ? keys : row);
     }
 
     /** A lock that has no item. */

@@ -3,6 +3,7 @@ package io.partita.planner.execute.lock;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOutcome;
@@ -22,7 +23,7 @@ import java.util.function.BiConsumer;
  */
 public final class RowLocks {
     /** How long the lock of a dead client is waited for. */
-    static final Duration LEASE = Duration.ofSeconds(10);
+    static final Duration LEASE = LockRequest.LEASE;
 
     private static final Duration RENEWAL = Duration.ofSeconds(3);
     private static final Duration SWEEP = Duration.ofMinutes(1);
@@ -30,8 +31,9 @@ public final class RowLocks {
     private final ItemStore store;
     private final InstantSource clock;
     private final BiConsumer<Duration, Runnable> timer;
-    private final Set<LockOwner> owners = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> owners = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private volatile boolean hasWritten;
     private volatile long nextSweep = Long.MIN_VALUE;
 
     /**
@@ -46,12 +48,16 @@ public final class RowLocks {
     }
 
     /**
-     * An owner without locks.
+     * An owner without locks. After a deadlock, the caller closes it.
      *
      * @param id that no other owner has
      */
     public LockOwner owner(String id) {
-        return new LockOwner(this, id);
+        return new LockOwner(this, id, LockOwner::deadlock);
+    }
+
+    ItemStore store() {
+        return store;
     }
 
     long now() {
@@ -66,6 +72,7 @@ public final class RowLocks {
 
     /** Returns false if the write has to be made anew, because another owner came first or the table was not there. */
     boolean tryWrite(WriteRequest write) {
+        hasWritten = true;
         try {
             store.write(write);
             return true;
@@ -87,13 +94,13 @@ public final class RowLocks {
     }
 
     /** Renews the leases of an owner from now on. */
-    void watch(LockOwner owner) {
-        owners.add(owner);
+    void watch(Runnable renewal) {
+        owners.add(renewal);
         schedule();
     }
 
-    void forget(LockOwner owner) {
-        owners.remove(owner);
+    void forget(Runnable renewal) {
+        owners.remove(renewal);
     }
 
     private void schedule() {
@@ -104,8 +111,8 @@ public final class RowLocks {
 
     private void tend() {
         try {
-            owners.forEach(LockOwner::renew);
-            if (now() >= nextSweep) {
+            owners.forEach(Runnable::run);
+            if (hasWritten && now() >= nextSweep) {
                 nextSweep = now() + SWEEP.toMillis();
                 sweep();
             }

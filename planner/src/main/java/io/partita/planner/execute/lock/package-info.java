@@ -1,8 +1,8 @@
 /**
- * Row locks of {@code FOR UPDATE} and {@code FOR SHARE}, as leased items of a system table. A commit ends its locks
- * on condition that it still holds them, so clocks decide only how long a dead owner is waited for.
+ * Locks of rows and tables, and advisory locks: in the queues of Partita's engine, and as leased items of a system table. A commit
+ * checks what it depends on, so clocks decide only how long a dead owner is waited for.
  *
- * <p>Start at {@link io.partita.planner.execute.lock.LockOwner}.
+ * <p>Start at {@link io.partita.planner.execute.lock.TransactionLocks}.
  */
 @NullMarked
 package io.partita.planner.execute.lock;

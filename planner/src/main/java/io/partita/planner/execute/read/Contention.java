@@ -31,13 +31,20 @@ public final class Contention {
      * @throws io.partita.planner.model.error.QueryException CANCELLED or TIMED_OUT
      */
     public boolean pause() {
-        if (waited.compareTo(patience) >= 0) {
+        if (!hasTime()) {
             return false;
         }
-        Duration next = pause.spread(PAUSE.after(++failures));
-        pause.inSteps(next, execution);
-        spend(next);
+        pauseFor(pause.spread(PAUSE.after(++failures)));
         return true;
+    }
+
+    public boolean hasTime() {
+        return waited.compareTo(patience) < 0;
+    }
+
+    public void pauseFor(Duration time) {
+        pause.inSteps(time, execution);
+        spend(time);
     }
 
     /** Counts the time of a failed attempt towards the time-out. */

@@ -56,6 +56,7 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     static AtomicAttempt begin(Transactions transactions, Work work, Contention contention, Execution execution) {
         Transaction transaction = transactions.begin(Isolation.READ_COMMITTED);
+        transaction.beginWrite(execution);
         SessionOptions options = execution.options();
         StatementStore store = transaction.begin(
                 new StatementOrigin(1, "", work.plan().failsOnDuplicates()),
@@ -90,7 +91,8 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         execution.warn(new Warning(
                 Warning.NOT_ATOMIC,
                 "the statement is written in parts, which others may see one by one, because " + reason));
-        return rules == null ? transactions.store() : rules.forEachRow(null, transactions.store());
+        ItemStore store = transactions.withoutTransaction(transactions.store(), execution);
+        return rules == null ? store : rules.forEachRow(null, store);
     }
 
     @Override
@@ -204,6 +206,15 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     @Nullable
     QueryException failure() {
         return failure;
+    }
+
+    Transaction transaction() {
+        return transaction;
+    }
+
+    /** Ends the locks that no commit has ended. */
+    void discard() {
+        transaction.discard();
     }
 
     boolean hasTriedCommit() {

@@ -5,6 +5,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,8 +119,10 @@ public final class AtomicStatement {
                     throw failure;
                 }
                 cause = Objects.requireNonNullElse(attempt.failure(), failure);
+            } finally {
+                attempt.discard();
             }
-            isLost = attempt.hasTriedCommit() && isRace(cause);
+            isLost = cause.code() == QueryErrorCode.DEADLOCK || (attempt.hasTriedCommit() && isRace(cause));
             contention.spend(Duration.between(begin, clock.instant()));
             if (isOptimistic && attempt.hasTriedCommit() && isRefusal(cause)) {
                 isOptimistic = false;
@@ -127,12 +131,17 @@ public final class AtomicStatement {
             }
         }
         if (rules != null && cause.getCause() instanceof StoreException refusal && rules.waive(refusal)) {
-            ItemStore store = transactions.store();
+            ItemStore store = transactions.withoutTransaction(transactions.store(), execution);
             return extent != Extent.PART && execution.options().transactions().areStatementsAtomic(store.capabilities())
                     ? execute(plan, null, statement)
                     : statement.apply(store);
         }
         return inParts(rules, statement, reasonForParts(rules, extent, cause, isLost));
+    }
+
+    /** The transaction behind the store that a statement was given, or null if it is written in parts. */
+    public static @Nullable Transaction transactionOf(ItemStore store) {
+        return store instanceof AtomicAttempt attempt ? attempt.transaction() : null;
     }
 
     private AtomicStatements setting() {
@@ -235,7 +244,13 @@ public final class AtomicStatement {
      * @return false if nothing was written, and the work is to be {@linkplain #executeWhole executed}
      * @throws QueryException OUTCOME_UNKNOWN, or a failure of the store itself
      */
-    public boolean tryCommit(List<WriteRequest> writes) {
+    public boolean tryCommit(List<WriteRequest> writes, Supplier<List<Lock>> locks) {
+        return execution.options().transactions().locksWrites()
+                ? transactions.whileLocked(locks.get(), execution, () -> tryCommit(writes))
+                : tryCommit(writes);
+    }
+
+    private boolean tryCommit(List<WriteRequest> writes) {
         ItemStore store = transactions.store();
         Capabilities capabilities = store.capabilities();
         TransactionLimit limit = execution.options().transactions().limit(capabilities);

@@ -11,7 +11,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.execute.lock.LockOwner;
+import io.partita.planner.execute.lock.TransactionLocks;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class Commit {
     /** What is sent instead of the request if nothing is to be written. */
     private final @Nullable ReadValidation validation;
 
-    private final @Nullable LockOwner locks;
+    private final @Nullable TransactionLocks locks;
     private final @Nullable TransactionSnapshot snapshot;
     private final boolean hasRequirements;
     private final Set<String> tables = new LinkedHashSet<>();
@@ -47,7 +47,7 @@ public final class Commit {
     Commit(
             List<TrackedItem> items,
             UsedTables used,
-            @Nullable LockOwner locks,
+            @Nullable TransactionLocks locks,
             @Nullable TransactionSnapshot snapshot,
             String token,
             Capabilities capabilities) {
@@ -62,7 +62,7 @@ public final class Commit {
             writes.add(MergedWrite.of(table, item));
         }
         if (locks != null) {
-            writes.addAll(locks.endInCommit());
+            writes.addAll(locks.items().endInCommit());
         }
         this.token = token;
         this.request = new TransactWriteRequest(writes, new RequestToken(token), reads);
@@ -110,13 +110,15 @@ public final class Commit {
         }
     }
 
-    /** Two commits that require the same parent lock it in turn. The one that finds it locked has written nothing, and comes again. */
+    /** Two commits that require the same parent lock it in turn, as does the holder of its row lock. The one that finds it locked has written nothing, and comes again. */
     private Consumed commit(ItemStore store, BooleanSupplier pause) {
         while (true) {
             try {
                 return store.commit(request);
             } catch (StoreException failure) {
-                if (!hasRequirements || !CommitFailures.isOnlyLocked(failure) || !pause.getAsBoolean()) {
+                if ((!hasRequirements && locks == null)
+                        || !CommitFailures.isOnlyLocked(failure)
+                        || !pause.getAsBoolean()) {
                     throw failure;
                 }
             }
@@ -133,7 +135,7 @@ public final class Commit {
                     ? commit(store, pause)
                     : store.write(request.writes().get(0)).consumed();
             if (locks != null) {
-                locks.committed();
+                locks.items().committed();
             }
             return consumed;
         } catch (StoreException failure) {

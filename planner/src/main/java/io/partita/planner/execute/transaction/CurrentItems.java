@@ -6,6 +6,8 @@ import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Page;
@@ -18,10 +20,14 @@ import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
 import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +46,49 @@ public final class CurrentItems {
         this.transaction = transaction;
         this.writes = new StatementWrites(store, transaction, origin, false);
         this.stored = new StoredItems(store, transaction.snapshotOfKeys());
+    }
+
+    /** Takes locks if the session says so, and returns whether one is new. Its item is then read again. */
+    public boolean lock(Stream<Lock> locks) {
+        if (!transaction.locksWrites()) {
+            return false;
+        }
+        List<Lock> taken = transaction.lock(locks.toList());
+        taken.forEach(lock -> stored.forget(new ItemId(lock.table(), Objects.requireNonNull(lock.key()))));
+        return !taken.isEmpty();
+    }
+
+    public void lock(ItemId id, LockMode mode) {
+        if (transaction.locksWrites()) {
+            lock(Stream.of(id.lock(mode)));
+        }
+    }
+
+    /**
+     * Searches for a row, takes the locks that keep the answer true, and searches again if one was new.
+     *
+     * @param search is given the reader of items
+     * @param locks for the row that was found, or for null
+     */
+    public @Nullable Item findLocked(
+            Function<Function<ItemId, @Nullable Item>, @Nullable Item> search,
+            Function<@Nullable Item, List<Lock>> locks) {
+        Item found = search.apply(this::read);
+        if (!transaction.locksWrites()) {
+            return found;
+        }
+        Savepoint before = transaction.save();
+        List<Lock> needed = locks.apply(found);
+        while (lock(needed.stream())) {
+            found = search.apply(id -> {
+                stored.forget(id);
+                return read(id);
+            });
+            needed = locks.apply(found);
+            transaction.releaseLocksSince(
+                    before, Predicate.<Lock>not(needed::contains).and(lock -> lock.key() != null));
+        }
+        return found;
     }
 
     /** Reads items together that are about to be asked for. */

@@ -6,6 +6,7 @@ import org.pcollections.PStack;
 public final class Savepoint {
     private final TrackedItems items;
     private final int keptReads;
+    private final int locks;
     private final PStack<ItemId> blindWrites;
     private final PStack<TrackedItem> spareChecks;
     private final DeferredChecks deferred;
@@ -15,7 +16,9 @@ public final class Savepoint {
             int keptReads,
             PStack<ItemId> blindWrites,
             PStack<TrackedItem> spareChecks,
-            DeferredChecks deferred) {
+            DeferredChecks deferred,
+            int locks) {
+        this.locks = locks;
         this.deferred = deferred;
         this.items = items;
         this.keptReads = keptReads;
@@ -39,6 +42,11 @@ public final class Savepoint {
 
     PStack<TrackedItem> spareChecks() {
         return spareChecks;
+    }
+
+    /** The mark of the transaction's locks. */
+    int locks() {
+        return locks;
     }
 
     DeferredChecks deferred() {

@@ -340,6 +340,7 @@ final class StatementStore implements UndoingStore {
 
     @Override
     public WriteResponse write(WriteRequest request) {
+        writes.lock(List.of(request));
         return writes.write(request, new StoredItems(store, transaction.snapshotOfKeys()));
     }
 

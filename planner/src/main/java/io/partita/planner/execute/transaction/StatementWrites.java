@@ -38,6 +38,14 @@ final class StatementWrites {
         this.origin = origin;
     }
 
+    /** Locks the rows of writes before they are read, if the session says so. */
+    void lock(List<WriteRequest> writes) {
+        if (transaction.locksWrites()) {
+            transaction.lock(LockingStore.locks(
+                    writes, table -> transaction.tables().current(table).key()));
+        }
+    }
+
     WriteResponse write(WriteRequest request, StoredItems stored) {
         WriteEvaluation evaluation = new WriteEvaluation(transaction.tables().current(request.table()), request);
         ItemId id = new ItemId(request.table(), evaluation.key());
@@ -88,6 +96,7 @@ final class StatementWrites {
         StoredItems stored;
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         try {
+            lock(writes);
             stored = new StoredItems(store, transaction.snapshotOfKeys());
             if (writes.size() > 1 && !isOptimistic) {
                 fetch(writes, stored);

@@ -49,6 +49,11 @@ public final class StoredItems {
                 .orElse(null);
     }
 
+    /** Makes the next use of an item read it again. */
+    void forget(ItemId id) {
+        fetched.remove(id);
+    }
+
     boolean has(ItemId id) {
         return fetched.containsKey(id);
     }

@@ -4,10 +4,11 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.planner.execute.lock.LockOwner;
+import io.partita.planner.execute.lock.TransactionLocks;
 import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -16,6 +17,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
@@ -40,7 +43,7 @@ import org.pcollections.PStack;
 public final class Transaction {
     private final ItemStore store;
     private final UsedTables tables;
-    private final Supplier<LockOwner> owners;
+    private final Supplier<TransactionLocks> owners;
     private final SeenLayouts layouts = new SeenLayouts();
     private final ReentrantLock statement = new ReentrantLock();
 
@@ -57,7 +60,12 @@ public final class Transaction {
 
     private volatile DeferredChecks deferred = DeferredChecks.NONE;
     private volatile TrackedItems items = TrackedItems.NONE;
-    private volatile @Nullable LockOwner locks;
+    private volatile @Nullable TransactionLocks locks;
+
+    /** The options of its last write that took locks, and that write while it runs. */
+    private volatile @Nullable SessionOptions lockingOptions;
+
+    private volatile @Nullable Execution writer;
     private volatile @Nullable TransactionSnapshot snapshot;
 
     /** Whether the items that were read before the snapshot have been compared with it, and one that differed. */
@@ -83,7 +91,7 @@ public final class Transaction {
     public Transaction(
             ItemStore store,
             Function<String, TableDescription> catalog,
-            Supplier<LockOwner> owners,
+            Supplier<TransactionLocks> owners,
             Isolation isolation) {
         this.store = store;
         this.tables = new UsedTables(catalog);
@@ -104,12 +112,17 @@ public final class Transaction {
             takesStatements = true;
             Savepoint before = save();
             try {
-                return execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
+                T result = execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
+                if (writer != null) {
+                    releaseLocksSince(before, lock -> !needs(lock));
+                }
+                return result;
             } catch (RuntimeException | Error failure) {
                 restore(before);
                 throw failure;
             }
         } finally {
+            writer = null;
             statement.unlock();
         }
     }
@@ -202,10 +215,12 @@ public final class Transaction {
 
     /** The state to which {@link #restore} returns. */
     public synchronized Savepoint save() {
-        return new Savepoint(items, keptReads.size(), blindWrites, spareChecks, deferred);
+        TransactionLocks owner = locks;
+        return new Savepoint(
+                items, keptReads.size(), blindWrites, spareChecks, deferred, owner == null ? 0 : owner.mark());
     }
 
-    /** Takes back what was written since. Locks stay held, and what the commit has to check of reads stays. */
+    /** Takes back what was written since, with its locks. Recorded locks stay held, and what the commit has to check of reads stays. */
     public synchronized void restore(Savepoint savepoint) {
         TrackedItems restored = savepoint.items();
         for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
@@ -221,6 +236,7 @@ public final class Transaction {
         blindWrites = savepoint.blindWrites();
         spareChecks = savepoint.spareChecks();
         deferred = savepoint.deferred();
+        releaseLocksSince(savepoint, lock -> true);
     }
 
     /**
@@ -234,12 +250,15 @@ public final class Transaction {
         try {
             checkDeferred();
             ended = true;
-            LockOwner owner = locks;
+            TransactionLocks owner = locks;
+            if (owner != null) {
+                owner.checkBeforeCommit();
+            }
             ItemId changed = changedItem;
             if (changed != null) {
                 throw changedBeforeSnapshot(changed);
             } else if (items.size() + lockCount() == 0 || hasOnlyReadItsSnapshot()) {
-                releaseSnapshot();
+                discard();
                 return null;
             }
             return new Commit(withSpareChecks().all(), tables, owner, snapshot, token, store.capabilities());
@@ -320,7 +339,7 @@ public final class Transaction {
     public void discard() {
         ended = true;
         releaseSnapshot();
-        LockOwner owner = locks;
+        TransactionLocks owner = locks;
         if (owner != null) {
             owner.close();
         }
@@ -329,7 +348,8 @@ public final class Transaction {
     /** Whether it has written, locked or read anything that its commit depends on. */
     public boolean hasWork() {
         TransactionSnapshot own = snapshot;
-        return items.size() + lockCount() > 0 || (own != null && own.hasPages());
+        TransactionLocks owner = locks;
+        return items.size() > 0 || (owner != null && owner.areInUse()) || (own != null && own.hasPages());
     }
 
     /** The items as the running statement has left them so far, for its constraints. */
@@ -340,8 +360,8 @@ public final class Transaction {
     // ---- for statements that lock rows ----
 
     /** The owner of its locks. */
-    public synchronized LockOwner locks() {
-        LockOwner owner = locks;
+    public synchronized TransactionLocks locks() {
+        TransactionLocks owner = locks;
         if (owner == null) {
             owner = owners.get();
             locks = owner;
@@ -352,9 +372,45 @@ public final class Transaction {
         return owner;
     }
 
+    /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */
+    public void beginWrite(Execution execution) {
+        if (execution.options().transactions().locksWrites()) {
+            lockingOptions = execution.options();
+            writer = execution;
+        }
+    }
+
+    boolean locksWrites() {
+        return lockingOptions != null;
+    }
+
+    /** Takes the locks of writes, and returns those that are new. A deferred check takes them after its statement. */
+    List<Lock> lock(List<Lock> rows) {
+        return locks().lockForWrites(
+                        rows,
+                        Objects.requireNonNullElseGet(
+                                writer, () -> Execution.of(Objects.requireNonNull(lockingOptions))));
+    }
+
+    void releaseLocksSince(Savepoint savepoint, Predicate<Lock> which) {
+        TransactionLocks owner = locks;
+        if (owner != null) {
+            owner.releaseSince(savepoint.locks(), which);
+        }
+    }
+
+    /** A write whose condition was false has no use for its lock. */
+    private boolean needs(Lock lock) {
+        if (lock.key() == null) {
+            return items.writes(lock.table());
+        }
+        TrackedItem item = items.get(new ItemId(lock.table(), lock.key()));
+        return item != null && (lock.mode().isWeak() || !item.isOnlyRequired());
+    }
+
     private int lockCount() {
-        LockOwner owner = locks;
-        return owner == null ? 0 : owner.count();
+        TransactionLocks owner = locks;
+        return owner == null ? 0 : owner.items().count();
     }
 
     /**

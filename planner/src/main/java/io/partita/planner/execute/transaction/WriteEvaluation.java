@@ -11,7 +11,6 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.KeyValidation;
-import io.partita.planner.execute.read.KeyValues;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,14 +43,7 @@ public final class WriteEvaluation {
     }
 
     PrimaryKey key() {
-        if (request instanceof WriteRequest.Put put) {
-            return KeyValues.of(table.key(), put.item());
-        } else if (request instanceof WriteRequest.UpdateItem update) {
-            return update.key();
-        } else if (request instanceof WriteRequest.Delete delete) {
-            return delete.key();
-        }
-        return ((WriteRequest.Check) request).key();
+        return ItemId.of(table.key(), request).key();
     }
 
     /** Whether it matters to the write what the item is. */

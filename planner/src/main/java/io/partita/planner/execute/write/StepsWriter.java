@@ -13,12 +13,13 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The writes of one statement, one after the other. None of their queries sees what another one writes. */
@@ -29,24 +30,31 @@ public final class StepsWriter {
      * Executes the steps.
      *
      * @param queries opens the query of a step, or returns null if it has none
+     * @param locking locks the matched rows, and returns whether a lock is new. A row may then belong to another step, so the queries run again
      * @throws QueryException MORE_THAN_ONE_ROW if two rows of the source of a MERGE match one row of its table
      */
     public static Written execute(
             WritePlan.Steps write,
             Function<WritePlan, @Nullable RowSource> queries,
+            Predicate<Set<PrimaryKey>> locking,
             ReadContext context,
             Sequences sequences) {
         MemoryBound memory =
                 new MemoryBound(context.execution(), "of the rows that it writes", "write fewer rows at a time");
         long items = 0;
         try {
-            Set<PrimaryKey> matched = new HashSet<>();
+            Set<PrimaryKey> matched = new LinkedHashSet<>();
             Queue<RowSource> found = new ArrayDeque<>();
-            for (WritePlan step : write.steps()) {
-                try (RowSource rows = queries.apply(step)) {
-                    found.add(held(rows, step, matched, memory));
+            do {
+                memory.release();
+                matched.clear();
+                found.clear();
+                for (WritePlan step : write.steps()) {
+                    try (RowSource rows = queries.apply(step)) {
+                        found.add(held(rows, step, matched, memory));
+                    }
                 }
-            }
+            } while (locking.test(matched));
 
             List<Item> images = new ArrayList<>();
             for (WritePlan step : write.steps()) {

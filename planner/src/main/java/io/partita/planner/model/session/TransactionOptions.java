@@ -11,9 +11,14 @@ import java.time.Duration;
  * @param hasAmazonLimits whether every store refuses what Amazon DynamoDB refuses
  * @param lockTimeout how long a statement waits for a lock, or repeats after conflicts
  * @param snapshotAge how long a statement or transaction may read its snapshot; zero if it reads the current state instead
+ * @param locksWrites whether a write locks its row until its transaction ends
  */
 public record TransactionOptions(
-        boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout, Duration snapshotAge) {
+        boolean hasAmazonLimits,
+        AtomicStatements atomicStatements,
+        Duration lockTimeout,
+        Duration snapshotAge,
+        boolean locksWrites) {
     public static final TransactionOptions DEFAULT =
             new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30), Duration.ofHours(1));
 
@@ -26,6 +31,16 @@ public record TransactionOptions(
         /** On every store. A statement that cannot be one transaction fails. */
         ALWAYS,
         FALSE
+    }
+
+    /** Options without locks of writes. */
+    public TransactionOptions(
+            boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout, Duration snapshotAge) {
+        this(hasAmazonLimits, atomicStatements, lockTimeout, snapshotAge, false);
+    }
+
+    public TransactionOptions withLockTimeout(Duration value) {
+        return new TransactionOptions(hasAmazonLimits, atomicStatements, value, snapshotAge, locksWrites);
     }
 
     /** The largest transaction of the session on a store. */

@@ -50,7 +50,8 @@ final class TransactionModelTest {
 
     private Transaction begin(Isolation isolation) {
         RowLocks locks = new RowLocks(bench.plainStore(), InstantSource.system(), (delay, task) -> {});
-        return new Transactions(bench.plainStore(), bench.plainStore()::describeTable, locks, () -> "owner")
+        return new Transactions(
+                        bench.plainStore(), bench.plainStore()::describeTable, locks, () -> "owner", duration -> {})
                 .begin(isolation);
     }
 

@@ -9,6 +9,9 @@ import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.HotKey;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.capacity.PartitionUse;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -133,6 +136,15 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return store.transactWrite(prefix.stored(request));
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return store.lock(request.with(
+                request.step(),
+                request.locks().stream()
+                        .map(lock -> new Lock(prefix.stored(lock.table()), lock.key(), lock.mode()))
+                        .toList()));
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
@@ -125,6 +127,11 @@ final class RemoteReplica implements ReplicaSet {
     @Override
     public void awaitIndexes(int table) {
         byte[] unused = ask(new ReplicaSetRequest.AwaitIndexes(replicaSetId, table), content -> content);
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return ask(new ReplicaSetRequest.StepLocks(replicaSetId, request), LockAnswer::decode);
     }
 
     @Override

@@ -4,6 +4,8 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
@@ -141,6 +143,11 @@ public final class RemoteReplicaSet implements ReplicaSet {
             members.leading(asked).awaitIndexes(table);
             return true;
         });
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return read(true, asked -> members.leading(asked).lock(request));
     }
 
     @Override

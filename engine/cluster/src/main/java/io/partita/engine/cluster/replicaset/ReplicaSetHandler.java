@@ -4,6 +4,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.WaitingThreads;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.CatchUpIndexes;
@@ -42,6 +43,7 @@ public final class ReplicaSetHandler implements MessageHandler {
     private final HostAndPort self;
     private final int answerBytes;
     private final UnclaimedResults unclaimed = new UnclaimedResults();
+    private final WaitingThreads waiting = new WaitingThreads();
 
     /**
      * A handler of one process.
@@ -152,6 +154,9 @@ public final class ReplicaSetHandler implements MessageHandler {
             return JournalBacklog.encode(set.journals());
         } else if (request instanceof ReplicaSetRequest.ReadJournal journal) {
             return set.readJournal(journal.range()).encode();
+        } else if (request instanceof ReplicaSetRequest.StepLocks locks) {
+            requireLeading(locks);
+            return waiting.answer(locks.request(), set::lock).encode();
         } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {
@@ -236,7 +241,7 @@ public final class ReplicaSetHandler implements MessageHandler {
         return answer;
     }
 
-    /** Only the leader keeps indexes and closes times. */
+    /** Only the leader keeps indexes and locks, and closes times. */
     private void requireLeading(ReplicaSetRequest request) {
         if (!self.equals(sets.leader(request.replicaSetId()))) {
             throw new StoreException(

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -37,6 +38,9 @@ sealed interface ReplicaSetRequest {
 
     /** To end the transactions that have locked items of a table; of the leader. */
     record EndTransactions(int replicaSetId, int table) implements ReplicaSetRequest {}
+
+    /** To take, await or end locks; of the leader. */
+    record StepLocks(int replicaSetId, LockRequest request) implements ReplicaSetRequest {}
 
     /** To do a step of a view. */
     record StepView(int replicaSetId, ViewStep step) implements ReplicaSetRequest {}

@@ -2,6 +2,7 @@ package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.CatchUpIndexes;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.Count;
@@ -24,7 +25,7 @@ import java.util.List;
  *
  * <pre>
  * version   1 byte, 0x01
- * kind      1 byte, from 0x60 to 0x6f, which no other requests between processes have
+ * kind      1 byte, from 0x5f to 0x6f, which no other requests between processes have
  * set       its id
  * propose         number of commands; of each its length and bytes
  * rest            ticket
@@ -35,6 +36,7 @@ import java.util.List;
  * in a view       its id; length and bytes of the whole request
  * load            id of the partition
  * shard           as {@link ShardRead} has it
+ * locks           length and bytes of the {@link LockRequest}
  * journals        nothing
  * journal         length and bytes of both ends of the range
  * leader          nothing
@@ -44,6 +46,7 @@ final class ReplicaSetRequestEncoding {
     private static final int VERSION = 1;
 
     private static final int FIRST_KIND = 0x60;
+    private static final int STEP_LOCKS = FIRST_KIND - 1;
     private static final int PROPOSE = FIRST_KIND;
     private static final int REST = FIRST_KIND + 1;
     private static final int ITEMS = FIRST_KIND + 2;
@@ -68,7 +71,7 @@ final class ReplicaSetRequestEncoding {
 
     /** Whether some bytes are, by their kind, a request to a set. */
     static boolean isOne(byte[] bytes) {
-        return bytes.length > 1 && bytes[1] >= FIRST_KIND && bytes[1] <= LAST_KIND;
+        return bytes.length > 1 && bytes[1] >= STEP_LOCKS && bytes[1] <= LAST_KIND;
     }
 
     /**
@@ -114,6 +117,10 @@ final class ReplicaSetRequestEncoding {
             ByteWriter writer = begin(READ_JOURNAL, journal.replicaSetId(), ROOM);
             writer.writeBytes(journal.range().from());
             writer.writeBytes(journal.range().to());
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.StepLocks locks) {
+            ByteWriter writer = begin(STEP_LOCKS, locks.replicaSetId(), ROOM);
+            writer.writeBytes(locks.request().encode());
             return writer.toByteArray();
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
@@ -199,6 +206,7 @@ final class ReplicaSetRequestEncoding {
             case JOURNALS -> new ReplicaSetRequest.Journals(replicaSetId);
             case READ_JOURNAL ->
                 new ReplicaSetRequest.ReadJournal(replicaSetId, new KeyRange(reader.readBytes(), reader.readBytes()));
+            case STEP_LOCKS -> new ReplicaSetRequest.StepLocks(replicaSetId, LockRequest.decode(reader.readBytes()));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

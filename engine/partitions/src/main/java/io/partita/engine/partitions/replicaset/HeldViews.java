@@ -63,6 +63,11 @@ public final class HeldViews implements AutoCloseable {
         this.onHeld = onHeld;
     }
 
+    /** The clock of the leases. */
+    LongSupplier nanoTime() {
+        return nanoTime;
+    }
+
     /** The failure of a read whose view is not held. */
     public static StoreException gone() {
         return new StoreException(

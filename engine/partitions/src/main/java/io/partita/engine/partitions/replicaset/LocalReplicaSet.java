@@ -3,6 +3,8 @@ package io.partita.engine.partitions.replicaset;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
@@ -19,6 +21,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.SplitPoint;
 import io.partita.engine.partitions.partition.items.PreparedItem;
@@ -51,6 +54,7 @@ public final class LocalReplicaSet implements ReplicaSet {
     private final @Nullable DemandMeter meter;
     private final LockedReads locked;
     private final LocalViews views;
+    private final LockQueues locks;
 
     /**
      * The set of a group, without a meter of demand and without expiry of views.
@@ -81,6 +85,7 @@ public final class LocalReplicaSet implements ReplicaSet {
         this.replica = replica;
         this.backlog = backlog;
         this.meter = meter;
+        this.locks = new LockQueues(views.nanoTime());
         this.locked = new LockedReads(group, replica, decisions, pauses);
         this.views = new LocalViews(group, replica, backlog, locked, views, pauses);
     }
@@ -369,6 +374,11 @@ public final class LocalReplicaSet implements ReplicaSet {
     @Override
     public void awaitIndexes(int table) {
         backlog.beforeRead(table);
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        return locks.answer(request);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.partita.engine.partitions.replicaset;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
@@ -69,6 +71,9 @@ public interface ReplicaSet extends SetReads {
 
     /** Ends the transactions that have locked items of a table here. Those that are not committed yet are cancelled. */
     void endTransactions(int table);
+
+    /** Asks the queues of locks that the leader keeps in memory. */
+    LockAnswer lock(LockRequest request);
 
     /**
      * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except to resume, renew or release.

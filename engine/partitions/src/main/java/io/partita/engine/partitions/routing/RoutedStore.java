@@ -3,7 +3,11 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -31,6 +35,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.lock.LockRouter;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.time.Duration;
@@ -53,6 +58,7 @@ public final class RoutedStore implements ItemStore {
     private final Streams streams;
     private final Coordinator coordinator;
     private final TableControl tables;
+    private final ReplicaSets sets;
 
     /**
      * The store of some replica sets.
@@ -82,6 +88,7 @@ public final class RoutedStore implements ItemStore {
         this.transactionReads = new TransactionReads(named, sets);
         this.streams = new StreamReads(named, sets);
         this.tables = tables;
+        this.sets = sets;
     }
 
     @Override
@@ -187,6 +194,17 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactWrite(request, request.limit());
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        if (!tables.hasOrderedKeys()) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, "A node of an older release has no queues of locks");
+        }
+        return new LockRouter(
+                        coordinator.tokenHomes(),
+                        (home, share) -> sets.set(home).lock(share))
+                .answer(request);
     }
 
     @Override

@@ -96,6 +96,10 @@ public final class Coordinator {
         ClusterState unused = cluster.get();
     }
 
+    public TokenHomes tokenHomes() {
+        return cluster.get().tokenHomes();
+    }
+
     /** Whether this process has all items. One command then writes any number of them, because no log entry has to carry it. */
     public boolean isAlone() {
         return ownTime != null;

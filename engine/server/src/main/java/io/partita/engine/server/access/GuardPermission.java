@@ -201,6 +201,11 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     }
 
     @Override
+    public Grant grant(Access access) {
+        return guardsOf(access.resource()) == null ? own.grant(access) : Permission.super.grant(access);
+    }
+
+    @Override
     public boolean denies(Access access) {
         return own.denies(access);
     }

@@ -115,6 +115,12 @@ final class Facts {
         return this;
     }
 
+    /** What holds for each write of a driver's commit. */
+    void inCommit() {
+        values.put(ConditionKey.ENCLOSING_OPERATION, List.of("TransactWriteItems"));
+        values.put(ConditionKey.RETURN_VALUES, List.of("NONE"));
+    }
+
     Facts returnConsumedCapacity(Parameters request) {
         values.put(
                 ConditionKey.RETURN_CONSUMED_CAPACITY,

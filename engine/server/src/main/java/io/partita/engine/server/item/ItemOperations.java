@@ -1,6 +1,7 @@
 package io.partita.engine.server.item;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.lock.WaitingThreads;
 import io.partita.engine.server.call.Operation;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.table.TableStates;
@@ -40,6 +41,7 @@ public final class ItemOperations {
                 new WriteItems(store, tables),
                 new CountItems(store, tables),
                 new SettleCommit(store),
+                new LockItems(store, resources, new WaitingThreads()),
                 new CommitItems(store, tables, uploads),
                 new QueryOperation(store, tables, true),
                 new ScanOperation(store, tables, ScanOperation.Form.OWN),

@@ -25,12 +25,17 @@ abstract class TwoConnections {
 
     abstract Home home();
 
+    /** What follows the URL for the connection of a number. */
+    String properties(int connection) {
+        return "";
+    }
+
     @BeforeEach
     void open() throws SQLException {
         home = home();
         url = home.open() + "?consistentReads=true&lockTimeout=300";
-        one = DriverManager.getConnection(url);
-        other = DriverManager.getConnection(url);
+        one = DriverManager.getConnection(url + properties(0));
+        other = DriverManager.getConnection(url + properties(1));
         run(
                 one,
                 "CREATE TABLE rooms (id INT PRIMARY KEY, n INT, closed BOOLEAN)",
@@ -50,7 +55,7 @@ abstract class TwoConnections {
         try {
             List<Callable<Void>> tasks = IntStream.range(0, connections)
                     .<Callable<Void>>mapToObj(number -> () -> {
-                        try (Connection connection = DriverManager.getConnection(url)) {
+                        try (Connection connection = DriverManager.getConnection(url + properties(number))) {
                             work.on(connection, number);
                         }
                         return null;

@@ -1,0 +1,42 @@
+package io.partita.engine.api.lock;
+
+/**
+ * The modes of PostgreSQL's table locks. Four of them also serve for rows, as they do there.
+ */
+public enum LockMode {
+    ACCESS_SHARE(".......X"),
+    ROW_SHARE("......XX"),
+    ROW_EXCLUSIVE("....XXXX"),
+    SHARE_UPDATE_EXCLUSIVE("...XXXXX"),
+    SHARE("..XX.XXX"),
+    SHARE_ROW_EXCLUSIVE("..XXXXXX"),
+    EXCLUSIVE(".XXXXXXX"),
+    ACCESS_EXCLUSIVE("XXXXXXXX");
+
+    /** Of the parent of a new row: the parent stays, and keeps its keys. */
+    public static final LockMode FOR_KEY_SHARE = ACCESS_SHARE;
+
+    public static final LockMode FOR_SHARE = ROW_SHARE;
+
+    /** Of a write that no foreign key notices. */
+    public static final LockMode FOR_NO_KEY_UPDATE = EXCLUSIVE;
+
+    public static final LockMode FOR_UPDATE = ACCESS_EXCLUSIVE;
+
+    /** One character for each mode, in their order. */
+    private final String conflicts;
+
+    LockMode(String conflicts) {
+        this.conflicts = conflicts;
+    }
+
+    @SuppressWarnings("EnumOrdinal") // the column of the table above
+    public boolean conflictsWith(LockMode other) {
+        return conflicts.charAt(other.ordinal()) == 'X';
+    }
+
+    /** Whether it is one of the three modes that all admit each other. */
+    public boolean isWeak() {
+        return compareTo(ROW_EXCLUSIVE) <= 0;
+    }
+}

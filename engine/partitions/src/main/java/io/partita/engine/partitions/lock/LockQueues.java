@@ -1,0 +1,250 @@
+package io.partita.engine.partitions.lock;
+
+import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockAnswer.Obstacle;
+import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.lock.LockRequest.Step;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one replica set, with their holders and waiters. Safe for any number of threads. */
+public final class LockQueues {
+    /** Of all locks together, by estimate. One owner may take half. */
+    static final long MOST_BYTES = 64L << 20;
+
+    private static final int BYTES_OF_A_LOCK = 300;
+    private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final LongSupplier nanoTime;
+    private final Map<String, Owner> owners = new HashMap<>();
+
+    /** The holders and waiters of each row or table, in the order of their arrival. */
+    private final Map<Target, List<Place>> queues = new HashMap<>();
+
+    private long bytes;
+    private long sweptAt;
+
+    private record Target(String table, @Nullable PrimaryKey key) {
+        static Target of(Lock lock) {
+            return new Target(lock.table(), lock.key());
+        }
+    }
+
+    private static final class Owner {
+        final String id;
+        final Map<Lock, Place> places = new HashMap<>();
+
+        @Nullable
+        Place awaited;
+
+        long bytes;
+        long heardAt;
+
+        Owner(String id) {
+            this.id = id;
+        }
+    }
+
+    private static final class Place {
+        final Owner owner;
+        final Lock lock;
+
+        /** Wakes the owner; null once it holds the lock. */
+        volatile @Nullable CountDownLatch turn = new CountDownLatch(1);
+
+        Place(Owner owner, Lock lock) {
+            this.owner = owner;
+            this.lock = lock;
+        }
+
+        boolean isHeld() {
+            return turn == null;
+        }
+
+        boolean conflictsWith(Place other) {
+            return owner != other.owner && lock.mode().conflictsWith(other.lock.mode());
+        }
+
+        void grant() {
+            CountDownLatch waiting = turn;
+            turn = null;
+            if (waiting != null) {
+                waiting.countDown();
+            }
+        }
+    }
+
+    public LockQueues(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.sweptAt = nanoTime.getAsLong();
+    }
+
+    /** Only the step AWAIT blocks. */
+    public LockAnswer answer(LockRequest request) {
+        CountDownLatch turn;
+        synchronized (this) {
+            LockAnswer answer = atOnce(request);
+            if (request.step() != Step.AWAIT || answer.obstacle() != Obstacle.TAKEN) {
+                return answer;
+            }
+            turn = owners.get(request.owner()).places.get(request.locks().get(0)).turn;
+        }
+        try {
+            return turn.await(LockRequest.WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                    ? LockAnswer.of(1, Obstacle.NONE)
+                    : LockAnswer.of(0, Obstacle.WAITED);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return LockAnswer.of(0, Obstacle.TAKEN);
+        }
+    }
+
+    private LockAnswer atOnce(LockRequest request) {
+        Owner owner = owners.computeIfAbsent(request.owner(), Owner::new);
+        owner.heardAt = nanoTime.getAsLong();
+        expire(owner.heardAt);
+        LockAnswer answer = switch (request.step()) {
+            case TRY, AWAIT, POLL, INSIST -> take(owner, request);
+            case CHECK -> check(owner, request.locks());
+            case RELEASE -> release(owner, request.locks());
+            case END -> release(owner, List.copyOf(owner.places.keySet()));
+            case RENEW -> LockAnswer.of(0, Obstacle.NONE);
+            case WAITS -> new LockAnswer(0, Obstacle.NONE, List.of(), waits());
+        };
+        if (owner.places.isEmpty()) {
+            owners.remove(owner.id);
+        }
+        return answer;
+    }
+
+    /** Waiters keep asking, so leases need no timer. */
+    private void expire(long now) {
+        if (now - sweptAt >= SWEEP_NANOS) {
+            sweptAt = now;
+            for (Owner owner : List.copyOf(owners.values())) {
+                if (now - owner.heardAt >= LockRequest.LEASE.toNanos()) {
+                    List.copyOf(owner.places.values()).forEach(this::leave);
+                    owners.remove(owner.id);
+                }
+            }
+        }
+    }
+
+    private LockAnswer take(Owner owner, LockRequest request) {
+        int held = 0;
+        for (Lock lock : request.locks()) {
+            Place place = owner.places.containsKey(lock) ? owner.places.get(lock) : join(owner, lock);
+            if (place == null) {
+                return LockAnswer.of(held, Obstacle.FULL);
+            } else if (!place.isHeld() && !admits(queues.get(Target.of(lock)), place, request.step() == Step.INSIST)) {
+                if (request.step().queues()) {
+                    owner.awaited = place;
+                } else {
+                    leave(place);
+                }
+                return LockAnswer.of(held, Obstacle.TAKEN);
+            }
+            place.grant();
+            held++;
+        }
+        return LockAnswer.of(held, Obstacle.NONE);
+    }
+
+    /** An owner that holds another mode already passes the waiters, which may be waiting for it. */
+    private static boolean admits(List<Place> queue, Place wanted, boolean insists) {
+        boolean passes = insists;
+        boolean isEarlier = true;
+        boolean hasEarlierRival = false;
+        for (Place place : queue) {
+            if (place.isHeld() && place.conflictsWith(wanted)) {
+                return false;
+            }
+            isEarlier &= place != wanted;
+            hasEarlierRival |= isEarlier && place.conflictsWith(wanted);
+            passes |= place.isHeld() && place.owner == wanted.owner;
+        }
+        return passes || !hasEarlierRival;
+    }
+
+    /** Null if there is no room. */
+    private @Nullable Place join(Owner owner, Lock lock) {
+        long size = size(lock);
+        if (bytes + size > MOST_BYTES || owner.bytes + size > MOST_BYTES / 2) {
+            return null;
+        }
+        bytes += size;
+        owner.bytes += size;
+        Place place = new Place(owner, lock);
+        owner.places.put(lock, place);
+        queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)).add(place);
+        return place;
+    }
+
+    private void leave(Place place) {
+        Owner owner = place.owner;
+        long size = size(place.lock);
+        bytes -= size;
+        owner.bytes -= size;
+        owner.places.remove(place.lock);
+        if (owner.awaited == place) {
+            owner.awaited = null;
+        }
+        Target target = Target.of(place.lock);
+        List<Place> queue = queues.get(target);
+        queue.remove(place);
+        if (queue.isEmpty()) {
+            queues.remove(target);
+        }
+        for (Place next : queue) {
+            if (!next.isHeld() && admits(queue, next, false)) {
+                next.grant();
+            }
+        }
+    }
+
+    private static long size(Lock lock) {
+        PrimaryKey key = lock.key();
+        long ofKey =
+                key == null ? 0 : ItemSize.of(key.partition()) + (key.sort() == null ? 0 : ItemSize.of(key.sort()));
+        return ofKey + BYTES_OF_A_LOCK + lock.table().length();
+    }
+
+    private static LockAnswer check(Owner owner, List<Lock> locks) {
+        int held = (int) locks.stream()
+                .map(owner.places::get)
+                .takeWhile(place -> place != null && place.isHeld())
+                .count();
+        return LockAnswer.of(held, held == locks.size() ? Obstacle.NONE : Obstacle.TAKEN);
+    }
+
+    private LockAnswer release(Owner owner, List<Lock> locks) {
+        locks.stream().map(owner.places::get).filter(Objects::nonNull).forEach(this::leave);
+        return LockAnswer.of(0, Obstacle.NONE);
+    }
+
+    /** A wait behind other waiters is left out, because the step INSIST ends it. */
+    private List<LockAnswer.Wait> waits() {
+        List<LockAnswer.Wait> waits = new ArrayList<>();
+        for (Owner owner : owners.values()) {
+            Place awaited = owner.awaited;
+            if (awaited != null && !awaited.isHeld()) {
+                for (Place place : queues.get(Target.of(awaited.lock))) {
+                    if (place.isHeld() && place.conflictsWith(awaited)) {
+                        waits.add(new LockAnswer.Wait(owner.id, place.owner.id));
+                    }
+                }
+            }
+        }
+        return waits;
+    }
+}

@@ -1,0 +1,171 @@
+package io.partita.engine.partitions.lock;
+
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockAnswer.Obstacle;
+import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.lock.LockRequest.Step;
+import io.partita.engine.partitions.metadata.TokenHomes;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+
+/**
+ * Brings each lock to its home, and finds deadlocks across homes. It keeps no state, so an owner may use any node for each step.
+ *
+ * <p>The hash of a row chooses its home. A weak lock of a table lies at a home that the hash of its owner chooses, and a strong one at
+ * all homes. So the writers of a table have no home in common.
+ *
+ * @param homes those of tokens, which are the replica sets with data
+ * @param queues asks the leader of a replica set
+ */
+public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, LockAnswer> queues) {
+    public LockAnswer answer(LockRequest request) {
+        return switch (request.step()) {
+            case TRY, CHECK -> inOrder(request);
+            case AWAIT, POLL, INSIST -> await(request);
+            case RELEASE -> release(request, request.locks());
+            case RENEW, END ->
+                tellEach(
+                        homes.current().stream()
+                                .filter(home -> request.homes().isEmpty()
+                                        || request.homes().contains(home))
+                                .toList(),
+                        home -> request);
+            case WAITS -> throw StoreException.validation("Only a node may ask which owners wait");
+        };
+    }
+
+    private List<Integer> homesOf(Lock lock, String owner) {
+        PrimaryKey key = lock.key();
+        if (homes.current().size() == 1 || (key == null && !lock.mode().isWeak())) {
+            return homes.current();
+        }
+        if (key == null) {
+            return List.of(homes.of(owner));
+        }
+        // Unlike the hash code of a value, that of its bytes is the same on every node.
+        return List.of(homes.of(
+                lock.table() + Arrays.hashCode(ItemEncoding.encode(Item.of(Map.of("key", key.partition()))))));
+    }
+
+    private Map<Integer, List<Lock>> shares(List<Lock> locks, String owner) {
+        Map<Integer, List<Lock>> shares = new TreeMap<>();
+        for (Lock lock : locks) {
+            homesOf(lock, owner)
+                    .forEach(home -> shares.computeIfAbsent(home, first -> new ArrayList<>())
+                            .add(lock));
+        }
+        return shares;
+    }
+
+    /** The owner keeps no lock after the first one that it lacks. So programs that lock in the same order have no deadlock. */
+    private LockAnswer inOrder(LockRequest request) {
+        List<Lock> locks = request.locks();
+        Map<Integer, List<Lock>> shares = shares(locks, request.owner());
+        List<Lock> granted = new ArrayList<>();
+        int held = locks.size();
+        Obstacle obstacle = Obstacle.NONE;
+        for (Map.Entry<Integer, List<Lock>> share : shares.entrySet()) {
+            LockAnswer answer = queues.apply(share.getKey(), request.with(request.step(), share.getValue()));
+            granted.addAll(share.getValue().subList(0, answer.held()));
+            int lacked = answer.obstacle() == Obstacle.NONE
+                    ? held
+                    : locks.indexOf(share.getValue().get(answer.held()));
+            if (lacked < held) {
+                held = lacked;
+                obstacle = answer.obstacle();
+            }
+        }
+        if (request.step() == Step.TRY && held < locks.size()) {
+            release(
+                    request,
+                    locks.stream()
+                            .skip(held)
+                            .filter(Set.copyOf(granted)::contains)
+                            .toList());
+        }
+        return new LockAnswer(held, obstacle, List.copyOf(shares.keySet()), List.of());
+    }
+
+    private LockAnswer await(LockRequest request) {
+        List<Integer> asked = homesOf(request.locks().get(0), request.owner());
+        for (int home : asked) {
+            Obstacle obstacle = queues.apply(home, request).obstacle();
+            if (obstacle != Obstacle.NONE) {
+                return new LockAnswer(
+                        0,
+                        request.step() == Step.INSIST && isVictim(request) ? Obstacle.DEADLOCK : obstacle,
+                        asked,
+                        List.of());
+            }
+        }
+        return new LockAnswer(1, Obstacle.NONE, asked, List.of());
+    }
+
+    private LockAnswer release(LockRequest request, List<Lock> locks) {
+        Map<Integer, List<Lock>> shares = shares(locks, request.owner());
+        return tellEach(shares.keySet(), home -> request.with(Step.RELEASE, shares.get(home)));
+    }
+
+    private LockAnswer tellEach(Collection<Integer> told, IntFunction<LockRequest> requests) {
+        told.forEach(home -> askIfThere(home, requests.apply(home)));
+        return LockAnswer.of(0, Obstacle.NONE);
+    }
+
+    /** A replica set without a leader has no locks. */
+    private LockAnswer askIfThere(int home, LockRequest request) {
+        try {
+            return queues.apply(home, request);
+        } catch (StoreException unreachable) {
+            return LockAnswer.of(0, Obstacle.NONE);
+        }
+    }
+
+    /** The homes answer at different moments, so only waits that two rounds have seen prove a cycle. */
+    private boolean isVictim(LockRequest request) {
+        Set<LockAnswer.Wait> waits = waits(request);
+        if (!isGreatestOfCycle(request.owner(), waits)) {
+            return false;
+        }
+        waits.retainAll(waits(request));
+        return isGreatestOfCycle(request.owner(), waits);
+    }
+
+    private Set<LockAnswer.Wait> waits(LockRequest request) {
+        Set<LockAnswer.Wait> waits = new HashSet<>();
+        homes.current()
+                .forEach(home -> waits.addAll(
+                        askIfThere(home, request.with(Step.WAITS, List.of())).waits()));
+        return waits;
+    }
+
+    private static boolean isGreatestOfCycle(String owner, Set<LockAnswer.Wait> waits) {
+        Map<String, List<LockAnswer.Wait>> byWaiter =
+                waits.stream().collect(Collectors.groupingBy(LockAnswer.Wait::waiter));
+        Set<String> reached = new HashSet<>();
+        Deque<String> open = new ArrayDeque<>(List.of(owner));
+        while (!open.isEmpty()) {
+            for (LockAnswer.Wait wait : byWaiter.getOrDefault(open.remove(), List.of())) {
+                if (wait.holder().compareTo(owner) <= 0 && reached.add(wait.holder())) {
+                    open.add(wait.holder());
+                }
+            }
+        }
+        return reached.contains(owner);
+    }
+}
