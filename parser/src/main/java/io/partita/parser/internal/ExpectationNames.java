@@ -67,6 +67,9 @@ final class ExpectationNames {
 
     private void kinds() {
         // Forms that few people mean are no advice.
+        if (rest.contains(PartitaLexer.SEARCH)) {
+            rest.remove(PartitaLexer.CYCLE);
+        }
         List.of(PartitaLexer.ARGUMENT_NAME, PartitaLexer.FIELDS_TO, PartitaLexer.SIMILAR_TO, PartitaLexer.SEARCH)
                 .forEach(rest::remove);
         boolean operator = rest.contains(PartitaLexer.SLASH);
