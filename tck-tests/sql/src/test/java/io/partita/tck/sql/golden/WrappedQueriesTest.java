@@ -2,12 +2,15 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.store.Answer;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -68,11 +71,18 @@ class WrappedQueriesTest {
         };
     }
 
+    /** The type of the language for a name of PostgreSQL, which tells a declared varchar from a computed text. */
+    private static String family(String name) {
+        SqlType type = name.startsWith("_") ? SqlType.LIST : TypeNames.find(name.toUpperCase(Locale.ROOT));
+        return type == null ? name : type.sqlName();
+    }
+
     private static List<Object> essence(Answer answer) {
         return List.of(
                 answer.error().map(SQLException::getMessage),
                 // Metadata has the name TIMESTAMPTZ only for the column of a table.
                 answer.types().stream()
+                        .map(WrappedQueriesTest::family)
                         .map(type -> type.replace("TIMESTAMPTZ", "TIMESTAMP"))
                         .toList(),
                 answer.rows().map(rows -> rows.stream().sorted().toList()),
