@@ -30,6 +30,8 @@ final class ReleasedAnswers {
         for (String line : Files.readAllLines(Released.file(file))) {
             if (line.contains(EVENTUAL_ARROW)) {
                 String[] sides = line.split(EVENTUAL_ARROW, 2);
+                // A statement that has failed may be the one whose work this waits for.
+                assertThat(changed).as("Changed answers before %s", sides[0]).isEmpty();
                 Eventually.holds(() ->
                         assertThat(answer(connection, sides[0])).as(sides[0]).isEqualTo(sides[1]));
                 released.add(line);
