@@ -29,7 +29,7 @@ public final class StatementParser {
         return parse(text, Spelling.SQL);
     }
 
-    /** Parses as {@link #parse} does, but {@code missing} is a name. */
+    /** Parses as {@link #parse} does, but {@code missing} is a name, and unquoted aliases of tables are in lower case. */
     public static Statement parsePostgresql(String text) {
         return parse(text, Spelling.POSTGRESQL);
     }

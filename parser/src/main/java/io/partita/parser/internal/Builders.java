@@ -3,6 +3,7 @@ package io.partita.parser.internal;
 /** The builders of one statement's tree, which call each other as the grammar's rules do. */
 final class Builders {
     private final NameBuilder names;
+    private final NameBuilder aliases;
     private final LiteralBuilder literals;
     private final ExpressionBuilder expressions;
     private final PredicateBuilder predicates;
@@ -19,8 +20,9 @@ final class Builders {
     private final NumberingBuilder numberings;
     private final StatementBuilder statements;
 
-    Builders(Source source, TokenList tokens, boolean foldsNames) {
-        names = new NameBuilder(source, foldsNames);
+    Builders(Source source, TokenList tokens, StatementReader.Spelling spelling) {
+        names = new NameBuilder(source, spelling == StatementReader.Spelling.FOLDED);
+        aliases = new NameBuilder(source, spelling.isPostgresql());
         literals = new LiteralBuilder(source, tokens, this);
         expressions = new ExpressionBuilder(source, this);
         predicates = new PredicateBuilder(source, this);
@@ -40,6 +42,11 @@ final class Builders {
 
     NameBuilder names() {
         return names;
+    }
+
+    /** For the names that a query gives its tables and their columns. */
+    NameBuilder aliases() {
+        return aliases;
     }
 
     LiteralBuilder literals() {

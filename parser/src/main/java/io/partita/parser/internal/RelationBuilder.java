@@ -128,7 +128,7 @@ final class RelationBuilder {
                 call,
                 context.ORDINALITY() != null,
                 visible(context.alias),
-                builders.names().optionalColumns(context.columnNames()),
+                builders.aliases().optionalColumns(context.columnNames()),
                 source.position(context));
     }
 
@@ -205,7 +205,7 @@ final class RelationBuilder {
         return new Derived(
                 query,
                 visible(context.alias),
-                builders.names().optionalColumns(context.columnNames()),
+                builders.aliases().optionalColumns(context.columnNames()),
                 context.LATERAL() != null,
                 source.position(context));
     }
@@ -222,11 +222,13 @@ final class RelationBuilder {
                 : new Derived(
                         ImpliedQueries.columns(List.of(), inner),
                         visible(context.alias),
-                        builders.names().optionalColumns(context.columnNames()),
+                        builders.aliases().optionalColumns(context.columnNames()),
                         source.position(context));
     }
 
     Optional<Identifier> alias(PartitaParser.@Nullable TableAliasContext context) {
-        return context == null ? Optional.empty() : Optional.of(builders.names().name(context.stop));
+        return context == null
+                ? Optional.empty()
+                : Optional.of(builders.aliases().name(context.stop));
     }
 }

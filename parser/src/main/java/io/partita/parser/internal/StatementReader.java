@@ -9,10 +9,14 @@ public final class StatementReader {
         PARTIQL,
         /** With the spellings of other databases, some of which mean something else in PartiQL. */
         SQL,
-        /** As SQL, but MISSING is a name. */
+        /** As SQL, but MISSING is a name, and the names that a query gives its tables are put in lower case. */
         POSTGRESQL,
         /** As POSTGRESQL, and unquoted names outside of paths are put in lower case. */
-        FOLDED
+        FOLDED;
+
+        boolean isPostgresql() {
+            return this == POSTGRESQL || this == FOLDED;
+        }
     }
 
     private StatementReader() {}
@@ -27,7 +31,7 @@ public final class StatementReader {
         boolean isSql = spelling != Spelling.PARTIQL;
         Source source = new Source(text);
         TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source, false);
-        if (spelling == Spelling.POSTGRESQL || spelling == Spelling.FOLDED) {
+        if (spelling.isPostgresql()) {
             ForeignSpellings.readMissingAsName(tokens);
         }
         Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
@@ -35,8 +39,6 @@ public final class StatementReader {
             return foreign;
         }
         new TokenScan(source, tokens, maximumDepth).run();
-        return new Builders(source, tokens, spelling == Spelling.FOLDED)
-                .statements()
-                .text(Grammar.parse(source, tokens));
+        return new Builders(source, tokens, spelling).statements().text(Grammar.parse(source, tokens));
     }
 }
