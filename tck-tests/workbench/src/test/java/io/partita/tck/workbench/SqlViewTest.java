@@ -86,6 +86,8 @@ final class SqlViewTest {
                         "3 rows",
                         "EXPLAIN (ANALYZE) DELETE FROM purchases WHERE customer = 'bob'",
                         "1 row",
+                        "WITH gone AS (DELETE FROM purchases RETURNING day) SELECT day FROM gone",
+                        "every row",
                         "DELETE FROM purchases USING customers c WHERE c.id = customer",
                         "every row")
                 .forEach((sql, rows) -> page.write(sql)

@@ -91,5 +91,8 @@ export async function confirmWrite(sql, options) {
 
 /** @param {import("../common/plan.js").Step} plan */
 function isWide(plan) {
-  return /^(Update|Delete|Merge)/.test(plan.step) && steps(plan).some(({ step }) => /^(SegmentedScan|(Key|Index)(Query|Range))/.test(step));
+  return steps(plan)
+    .filter(({ step }) => /^(Update|Delete|Merge(?! by))/.test(step))
+    .flatMap(steps)
+    .some(({ step }) => /^(SegmentedScan|(Key|Index)(Query|Range))/.test(step));
 }
