@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -79,6 +81,25 @@ class TransportTest {
         assertThat((Throwable) failure).isNotNull();
         assertThat(failure.getMessage()).doesNotContain(properties.getProperty("password"));
         return new Refusal(failure.getSQLState(), failure.getMessage());
+    }
+
+    @Test
+    void aSessionCarriesMessagesOfManyTlsRecords() throws Exception {
+        Properties trusting = properties(
+                secure, "trustStore", directory.resolve("certificate.pem").toString());
+        try (Connection session = DriverManager.getConnection(
+                        "jdbc:partita://" + secure.place() + "?tls=true&execution=server&silenceTimeout=60", trusting);
+                PreparedStatement echo = session.prepareStatement("SELECT CAST(? AS TEXT)")) {
+            // With a savepoint, the driver cannot replace a broken session.
+            session.setAutoCommit(false);
+            session.setSavepoint();
+            for (int length : List.of(1, 8_192, 16_384, 300_000, 2)) {
+                echo.setString(1, "x".repeat(length));
+                ResultSet row = echo.executeQuery();
+                assertThat(row.next()).isTrue();
+                assertThat(row.getString(1)).hasSize(length);
+            }
+        }
     }
 
     @Test

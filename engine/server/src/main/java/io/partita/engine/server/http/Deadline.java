@@ -17,6 +17,8 @@ final class Deadline extends ChannelInboundHandlerAdapter {
     private final HttpLimits limits;
     private volatile State state = State.IDLE;
     private volatile long since;
+    private boolean isReceivingFrame;
+    private boolean isSendingFrame;
 
     /** What the connection waits for. */
     private enum State {
@@ -54,8 +56,22 @@ final class Deadline extends ChannelInboundHandlerAdapter {
         enter(State.SENDING);
     }
 
-    void receiving() {
-        enter(State.RECEIVING);
+    /** A frame of a session has begun to arrive, or is whole. One thread may receive while another sends. */
+    synchronized void receivingFrame(boolean now) {
+        isReceivingFrame = now;
+        enterSessionState();
+    }
+
+    synchronized void sendingFrame(boolean now) {
+        isSendingFrame = now;
+        enterSessionState();
+    }
+
+    private void enterSessionState() {
+        State next = isSendingFrame ? State.SENDING : isReceivingFrame ? State.RECEIVING : State.WORKING;
+        if (next != state) {
+            enter(next);
+        }
     }
 
     void idle() {

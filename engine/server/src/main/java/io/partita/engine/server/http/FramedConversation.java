@@ -110,7 +110,7 @@ final class FramedConversation implements SessionService.Client {
     /** Waits for the rest of a body. What has arrived counts among the bytes that the listener holds. */
     private byte[] collect(int length) throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        deadline.receiving();
+        deadline.receivingFrame(true);
         try {
             while (body.size() < length) {
                 if (!arrived.hasRemaining()) {
@@ -125,7 +125,7 @@ final class FramedConversation implements SessionService.Client {
             return body.toByteArray();
         } finally {
             connections.release(body.size());
-            deadline.working();
+            deadline.receivingFrame(false);
         }
     }
 
@@ -139,13 +139,13 @@ final class FramedConversation implements SessionService.Client {
     @Override
     public void send(SessionFrame frame) {
         byte[] bytes = frame.bytes();
-        deadline.sending();
+        deadline.sendingFrame(true);
         try {
             for (int sent = 0; sent < bytes.length; ) {
                 sent += Objects.requireNonNull(socket)
                         .write(ByteBuffer.wrap(bytes, sent, Math.min(WRITE_BYTES, bytes.length - sent)));
             }
-            deadline.working();
+            deadline.sendingFrame(false);
         } catch (IOException broken) {
             close(false);
         }
