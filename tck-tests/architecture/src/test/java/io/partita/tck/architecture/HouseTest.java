@@ -63,13 +63,17 @@ class HouseTest {
         return uri.substring(0, uri.length() - path.length());
     }
 
-    /** The SQL binder and the PartiQL binder each know one dialect; the cache keeps their plans apart. */
+    /** The compiler chooses the binder, and views and stored expressions record their dialect. All other code asks for a meaning. */
     @Test
-    void onlyTheCompilerAsksForTheDialect() {
-        assertThat(house.get(Dialect.class).getDirectDependenciesToSelf())
-                .map(dependency -> dependency.getOriginClass().getPackageName())
-                .filteredOn(name -> name.startsWith("io.partita.planner"))
-                .containsOnly("io.partita.planner.compile", "io.partita.planner.model.session");
+    void onlyTheCompilerAndStoredTextsNameADialect() {
+        assertThat(house.get(Dialect.class).getFieldAccessesToSelf())
+                .filteredOn(access -> !access.getName().equals(Dialect.SQL.name()))
+                .map(access -> access.getOriginOwner())
+                .filteredOn(type -> type.getPackageName().startsWith("io.partita.planner"))
+                .filteredOn(type -> !List.of("io.partita.planner.compile", "io.partita.planner.model.session")
+                        .contains(type.getPackageName()))
+                .map(JavaClass::getSimpleName)
+                .containsOnly("View", "DialectBinder");
     }
 
     /** Other nested classes are known by the name of their outer class, but no reader sees that beside a private one. */
