@@ -22,6 +22,7 @@ import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -136,7 +137,10 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
                 && columns.get(column).type() == SqlType.JSON
                 && columns.mapping().quotesJson()
                 && (editor == null || !editor.isChanged(column - 1));
-        return isJson ? JsonCoercion.TEXT.apply(value) : value;
+        if (!isJson) {
+            return value;
+        }
+        return value.equals(Jsonb.NULL) ? AttributeValue.of("null") : JsonCoercion.TEXT.apply(value);
     }
 
     @Override

@@ -1,13 +1,19 @@
 package io.partita.jdbc;
 
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.Listing;
 import io.partita.jdbc.metadata.ListingColumns;
 import io.partita.jdbc.refusal.SelfWrapper;
+import io.partita.jdbc.value.DeclaredReading;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.StoredValues;
+import io.partita.jdbc.value.TemporalReading;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.sql.Array;
@@ -27,6 +33,7 @@ final class ElementArray implements Array, SelfWrapper {
     private static final TypeMapping ELEMENTS = new TypeMapping(true, false);
 
     private final SqlType declared;
+    private @Nullable String text;
     private @Nullable List<@Nullable Object> elements;
 
     private ElementArray(List<@Nullable Object> elements, SqlType declared) {
@@ -43,6 +50,25 @@ final class ElementArray implements Array, SelfWrapper {
     static ElementArray of(Collection<?> elements, @Nullable String typeName) {
         SqlType type = typeName == null ? null : TypeNames.find(typeName.toUpperCase(Locale.ROOT));
         return new ElementArray(new ArrayList<>(elements), type == null ? SqlType.ANY : type);
+    }
+
+    /** A stored array, with objects of the type of its elements. JSON values are text. */
+    static ElementArray read(ListValue stored, SqlType type, TemporalReading times, @Nullable String text)
+            throws SQLException {
+        List<@Nullable Object> elements = new ArrayList<>();
+        for (AttributeValue element : stored.elements()) {
+            if (type == SqlType.JSON && element.type() != AttributeType.NULL) {
+                elements.add(Jsonb.text(element));
+            } else {
+                elements.add(
+                        element instanceof ListValue inner
+                                ? read(inner, type, times, null).getArray()
+                                : DeclaredReading.of(element, type, times));
+            }
+        }
+        ElementArray array = new ElementArray(elements, type == SqlType.JSON ? SqlType.STRING : type);
+        array.text = text;
+        return array;
     }
 
     private List<@Nullable Object> elements() throws SQLException {
@@ -163,6 +189,6 @@ final class ElementArray implements Array, SelfWrapper {
 
     @Override
     public String toString() {
-        return String.valueOf(elements);
+        return text == null ? String.valueOf(elements) : text;
     }
 }

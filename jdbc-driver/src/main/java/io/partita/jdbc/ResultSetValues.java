@@ -15,6 +15,7 @@ import io.partita.jdbc.value.StreamedValues;
 import io.partita.jdbc.value.TargetType;
 import io.partita.jdbc.value.TemporalReading;
 import io.partita.jdbc.value.TypedReading;
+import io.partita.planner.model.type.SqlType;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -190,6 +191,13 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
         if (value == null) {
             return null;
         }
+        if (columns().mapping().hasArrays()
+                && columns().get(column).type() == SqlType.LIST
+                && value instanceof AttributeValue.ListValue) {
+            return getArray(column);
+        } else if (columns().mapping().hasJsonText() && columns().get(column).type() == SqlType.JSON) {
+            return getString(column);
+        }
         try {
             return columns().mapping().nativeDocuments() && !isScalar(value)
                     ? nativeDocument(value)
@@ -265,7 +273,11 @@ abstract class ResultSetValues implements PartitaResultSet, SelfWrapper {
             throw SqlErrors.of(
                     SqlState.NO_SUCH_CONVERSION, "a " + value.type().words() + " cannot be read as an array");
         }
-        return ElementArray.of(elements);
+        SqlType type =
+                columns().mapping().hasArrays() ? columns().get(column).form().element() : null;
+        return type == null || type == SqlType.ANY || !(value instanceof AttributeValue.ListValue list)
+                ? ElementArray.of(elements)
+                : ElementArray.read(list, type, times(), getString(column));
     }
 
     // ---- streams ----

@@ -1,5 +1,6 @@
 package io.partita.parser;
 
+import io.partita.parser.syntax.Arrows;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.And;
 import io.partita.parser.syntax.Expression.Arithmetic;
@@ -58,6 +59,9 @@ final class ExpressionFormatter {
     private final Formatters formatters;
     private final SqlText sql;
 
+    /** Within {@code POSTGRESQL(..)}, an arrow, a subscript and a dot mean different things. */
+    private boolean keepsArrows;
+
     ExpressionFormatter(Formatters formatters) {
         this.formatters = formatters;
         this.sql = formatters.text();
@@ -85,9 +89,9 @@ final class ExpressionFormatter {
                 .on(Quantified.class, ExpressionFormatter::quantified)
                 .on(ScalarSubquery.class, (f, subquery) -> f.query("(", subquery.query()))
                 .on(RowValue.class, (f, row) -> f.enclosed("(", row.elements(), ")"))
-                .on(FunctionCall.class, (f, call) -> f.formatters.calls().call(call))
+                .on(FunctionCall.class, ExpressionFormatter::call)
                 .on(Case.class, (f, choice) -> f.formatters.calls().choice(choice))
-                .on(Cast.class, (f, cast) -> f.formatters.calls().cast(cast))
+                .on(Cast.class, ExpressionFormatter::cast)
                 .on(Extract.class, (f, extract) -> f.formatters.calls().extract(extract))
                 .on(Trim.class, (f, trim) -> f.formatters.calls().trim(trim))
                 .on(CurrentTime.class, (f, now) -> f.formatters.calls().currentTime(now))
@@ -170,9 +174,45 @@ final class ExpressionFormatter {
         steps(path.steps());
     }
 
+    private void call(FunctionCall call) {
+        boolean before = keepsArrows;
+        keepsArrows |= call.name().text().equalsIgnoreCase("POSTGRESQL");
+        formatters.calls().call(call);
+        keepsArrows = before;
+    }
+
+    private void cast(Cast cast) {
+        if (keepsArrows && Arrows.isOfKey(cast)) {
+            expression(cast.operand());
+        } else if (keepsArrows && Arrows.isText(cast)) {
+            List<PathStep> steps = Arrows.steps(cast.operand());
+            if (cast.operand() instanceof PathExpression path) {
+                sql.name(path.root());
+            } else {
+                inParentheses(((StepInto) cast.operand()).base());
+            }
+            steps(steps.subList(0, steps.size() - 1));
+            arrow(" ->> ", steps.get(steps.size() - 1));
+        } else {
+            formatters.calls().cast(cast);
+        }
+    }
+
+    private void arrow(String sign, PathStep step) {
+        if (step instanceof NameStep name) {
+            sql.add(sign).string(name.name().text());
+        } else {
+            sql.add(sign + ((IndexStep) step).index());
+        }
+    }
+
     private void steps(List<PathStep> steps) {
         for (PathStep step : steps) {
-            if (step instanceof NameStep name) {
+            if (keepsArrows && Arrows.isArrow(step)) {
+                arrow(" -> ", step);
+            } else if (keepsArrows && step instanceof NameStep key && key.isSubscript()) {
+                sql.add("[").string(key.name().text()).add("]");
+            } else if (step instanceof NameStep name) {
                 sql.add(".").anyName(name.name());
             } else if (step instanceof IndexStep index) {
                 sql.add("[" + index.index() + "]");

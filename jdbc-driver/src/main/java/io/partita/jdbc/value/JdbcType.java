@@ -61,7 +61,14 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
 
     /** The type of a declared column. */
     public static JdbcType of(SqlType type, TypeMapping mapping, DeclaredType declared, boolean generated) {
-        return standard(type, mapping).declaredAs(declared, generated).named(type, declared.name(), mapping);
+        return standard(type, mapping)
+                .declaredAs(declared, generated)
+                .named(
+                        type,
+                        declared.element() == null
+                                ? declared.name()
+                                : declared.element().name() + "[]",
+                        mapping);
     }
 
     private JdbcType named(SqlType type, String declared, TypeMapping mapping) {
@@ -104,7 +111,7 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
                         ? new JdbcType(name, Types.OTHER, Map.class, JSON_CHARACTERS, 0)
                         : document(name);
             case LIST, STRING_SET, NUMBER_SET, BINARY_SET ->
-                mapping.nativeDocuments()
+                mapping.nativeDocuments() || (type == SqlType.LIST && mapping.hasArrays())
                         ? new JdbcType(name, Types.ARRAY, Array.class, JSON_CHARACTERS, 0)
                         : document(name);
             // Text, because some tools refuse a column of type OTHER and every value can be read as text.

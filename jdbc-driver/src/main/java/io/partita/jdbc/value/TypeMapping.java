@@ -1,5 +1,6 @@
 package io.partita.jdbc.value;
 
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 
 /**
@@ -18,5 +19,15 @@ public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptio
     /** Whether a string in a JSON column is read with its quotes; not in PartiQL, which writes text unchanged. */
     public boolean quotesJson() {
         return dialect.isSql();
+    }
+
+    /** Whether a list is an ARRAY, whose elements have its declared type. */
+    public boolean hasArrays() {
+        return dialect.has(Meaning.TYPED_ARRAYS);
+    }
+
+    /** Whether {@code getObject} gives the text of every JSON value, also of a number. */
+    public boolean hasJsonText() {
+        return !nativeDocuments && dialect.has(Meaning.JSON_VALUES);
     }
 }

@@ -294,22 +294,26 @@ between
     ;
 
 like
-    : (LIKE | ILIKE | SIMILAR_TO) arithmetic (ESCAPE arithmetic | LBRACE ESCAPE arithmetic RBRACE)?
+    : (LIKE | ILIKE | SIMILAR_TO) (
+        arithmetic (ESCAPE arithmetic | LBRACE ESCAPE arithmetic RBRACE)?
+        | (ANY | SOME | ALL) LPAREN arithmetic RPAREN
+    )
     ;
 
 // The tree builder groups by precedence: * / % before + - before ||.
 arithmetic
-    : operand ((PLUS | MINUS | STAR | SLASH | PERCENT | CONCATENATE) operand)*
+    : operand ((PLUS | MINUS | STAR | SLASH | PERCENT | CONCATENATE | OPERATOR) operand)*
     ;
 
 // Signs, then a path, a call or another value, then steps into what it holds, then types that it is cast to.
 operand
-    : (PLUS | MINUS)* (valueName arguments? | literal | PARAMETER | primary) pathStep* castStep*
+    : (PLUS | MINUS | BIT_NOT)* (valueName arguments? | literal | PARAMETER | primary) pathStep* castStep*
     ;
 
 castStep
     : DOUBLE_COLON typeName
-    | (ARROW | TEXT_ARROW) (STRING | INTEGER)
+    | (ARROW | TEXT_ARROW | PATH_ARROW) (STRING | MINUS? INTEGER | PARAMETER | collection | parenthesized | list | cast)
+    | SUBSCRIPT_OPEN (low=arithmetic (COLON high=arithmetic?)? | COLON high=arithmetic?) RBRACKET pathStep*
     | AT_ZONE (literal | PARAMETER | collection | parenthesized)
     ;
 

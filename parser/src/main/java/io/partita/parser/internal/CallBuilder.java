@@ -37,6 +37,13 @@ final class CallBuilder {
     }
 
     FunctionCall call(Token name, PartitaParser.ArgumentsContext arguments) {
+        if (arguments.query() != null
+                && arguments.stop == arguments.RPAREN().getSymbol()
+                && source.text(name).equalsIgnoreCase("ARRAY")) {
+            Expression rows =
+                    new ScalarSubquery(builders.queries().query(arguments.query()), source.position(arguments));
+            return FunctionCall.of(builders.names().name(name), List.of(rows), source.position(name, arguments.stop));
+        }
         PartitaParser.ArgumentListContext list = arguments.argumentList();
         boolean isPlain = list == null || list.unit == null;
         return new FunctionCall(

@@ -16,6 +16,7 @@ import io.partita.parser.syntax.Expression.StepInto;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -112,7 +113,9 @@ final class ExpressionBuilder {
         Expression operand = unsigned(context, at);
         for (int i = at - 1; i >= 0; i--) {
             Token sign = ((TerminalNode) context.getChild(i)).getSymbol();
-            operand = signed(sign.getType() == PartitaParser.MINUS, operand, source.position(sign, context.stop));
+            operand = sign.getType() == PartitaParser.BIT_NOT
+                    ? call("BITNOT", sign, List.of(operand), source.position(sign, context.stop))
+                    : signed(sign.getType() == PartitaParser.MINUS, operand, source.position(sign, context.stop));
         }
         return operand;
     }
@@ -138,6 +141,20 @@ final class ExpressionBuilder {
         for (int i = casts; i < end; i++) {
             PartitaParser.CastStepContext step = (PartitaParser.CastStepContext) context.getChild(i);
             Position position = source.position(first(context.getChild(at)), step.stop);
+            if (step.SUBSCRIPT_OPEN() != null) {
+                cast = subscript(cast, step, position);
+                continue;
+            } else if (hasComputedKey(step)) {
+                Expression key = key(step);
+                while (context.getChild(i + 1) instanceof PartitaParser.CastStepContext next
+                        && next.typeName() != null) {
+                    key = new Cast(key, builders.names().type(next.typeName()), false, key.position());
+                    position = source.position(first(context.getChild(at)), next.stop);
+                    i++;
+                }
+                cast = operator(step.start, cast, key, position);
+                continue;
+            }
             cast = step.AT_ZONE() != null
                     ? inZone(cast, step, position)
                     : step.typeName() == null
@@ -147,12 +164,59 @@ final class ExpressionBuilder {
         return cast;
     }
 
+    /** The call that one of PostgreSQL's operators stands for. */
+    Expression operator(Token sign, Expression left, Expression right, Position position) {
+        return call(OperatorSigns.FUNCTIONS.get(source.text(sign)), sign, List.of(left, right), position);
+    }
+
+    Expression call(String function, Token sign, List<Expression> arguments, Position position) {
+        return Expression.FunctionCall.of(new Identifier(function, false, source.position(sign)), arguments, position);
+    }
+
+    /** Whether it is an arrow that no step of a path can stand for. */
+    private static boolean hasComputedKey(PartitaParser.CastStepContext step) {
+        boolean isLiteral = step.STRING() != null || (step.INTEGER() != null && step.MINUS() == null);
+        return step.PATH_ARROW() != null || ((step.ARROW() != null || step.TEXT_ARROW() != null) && !isLiteral);
+    }
+
+    /** The value after an arrow or AT TIME ZONE. */
+    private Expression key(PartitaParser.CastStepContext step) {
+        Position at = source.position(first(step.getChild(1)), step.stop);
+        if (step.STRING() != null) {
+            return new Expression.StringLiteral(LiteralBuilder.unquote(source.text(step.stop)), at);
+        } else if (step.INTEGER() != null) {
+            return signed(
+                    step.MINUS() != null,
+                    new NumberLiteral(BigDecimal.valueOf(builders.names().number(step.stop, "a list index")), at),
+                    at);
+        } else if (step.list() != null) {
+            return builders.literals().list(step.list());
+        } else if (step.cast() != null) {
+            return builders.calls().construct(step.cast());
+        } else if (step.collection() != null) {
+            return collection(step.collection());
+        }
+        return step.parenthesized() == null ? value(step.getChild(1)) : parenthesized(step.parenthesized());
+    }
+
+    /** {@code a[i]} and {@code a[i:j]}, with the steps after them. */
+    private Expression subscript(Expression base, PartitaParser.CastStepContext step, Position position) {
+        List<Expression> arguments = new ArrayList<>(
+                List.of(base, step.low == null ? new NumberLiteral(BigDecimal.ONE, position) : arithmetic(step.low)));
+        if (step.COLON() != null) {
+            arguments.add(
+                    step.high == null
+                            ? new NumberLiteral(BigDecimal.valueOf(Integer.MAX_VALUE), position)
+                            : arithmetic(step.high));
+        }
+        Expression element = call("SUBSCRIPT", step.start, arguments, position);
+        List<PathStep> steps = builders.names()
+                .steps(step, step.getChildCount() - step.pathStep().size(), step.getChildCount());
+        return steps.isEmpty() ? element : new StepInto(element, steps, position);
+    }
+
     private Expression inZone(Expression time, PartitaParser.CastStepContext context, Position position) {
-        Expression zone = context.collection() != null
-                ? collection(context.collection())
-                : context.parenthesized() != null ? parenthesized(context.parenthesized()) : value(context.getChild(1));
-        return Expression.FunctionCall.of(
-                new Identifier("AT_TIME_ZONE", false, source.position(context.start)), List.of(time, zone), position);
+        return call("AT_TIME_ZONE", context.start, List.of(time, key(context)), position);
     }
 
     /** PostgreSQL's {@code a -> 'b'} is {@code a.b}, and {@code a ->> 'b'} its text. */

@@ -92,6 +92,7 @@ final class ForeignSpellings {
             }
         }
         ReportWords.resolve(tokens, dropped);
+        OperatorSigns.resolve(tokens, dropped);
         return dropped.isEmpty() ? tokens : tokens.without(dropped);
     }
 

@@ -106,7 +106,7 @@ final class NameBuilder {
         return new IndexStep(number(token, "a list index"), position);
     }
 
-    private int number(Token token, String what) {
+    int number(Token token, String what) {
         try {
             return Integer.parseInt(source.text(token));
         } catch (NumberFormatException e) {

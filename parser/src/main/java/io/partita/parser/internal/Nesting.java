@@ -42,6 +42,10 @@ final class Nesting {
                     PartitaLexer.CASE -> open(token);
             case PartitaLexer.RPAREN, PartitaLexer.RBRACKET, PartitaLexer.RBRACE, PartitaLexer.SET_CLOSE ->
                 close(token);
+            case PartitaLexer.SUBSCRIPT_OPEN -> {
+                level.take(tokens, at);
+                open(token);
+            }
             case PartitaLexer.END -> closeCase(at);
             case Token.EOF -> end();
             default -> {
@@ -159,7 +163,7 @@ final class Nesting {
 
     private static int closing(CommonToken opener) {
         return switch (opener.getType()) {
-            case PartitaLexer.LBRACKET -> PartitaLexer.RBRACKET;
+            case PartitaLexer.LBRACKET, PartitaLexer.SUBSCRIPT_OPEN -> PartitaLexer.RBRACKET;
             case PartitaLexer.LBRACE, PartitaLexer.LIMIT_OPEN -> PartitaLexer.RBRACE;
             case PartitaLexer.SET_OPEN -> PartitaLexer.SET_CLOSE;
             default -> PartitaLexer.RPAREN;

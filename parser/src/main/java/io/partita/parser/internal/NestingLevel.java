@@ -152,7 +152,7 @@ final class NestingLevel {
 
     private static boolean isOperator(int type) {
         return (type >= PartitaLexer.STAR && type <= PartitaLexer.GREATER_OR_EQUAL)
-                || type == PartitaLexer.AT_ZONE
+                || (type >= PartitaLexer.AT_ZONE && type <= PartitaLexer.SUBSCRIPT_OPEN)
                 || type == PartitaLexer.NOT
                 || type == PartitaLexer.IS
                 || type == PartitaLexer.IN

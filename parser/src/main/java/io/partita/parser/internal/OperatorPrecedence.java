@@ -3,19 +3,20 @@ package io.partita.parser.internal;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.ArithmeticOperator;
+import io.partita.parser.syntax.Position;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 
-/** Groups the flat list of operands and operators: {@code * / %} before {@code + -} before {@code ||}, from the left. */
+/** Groups the flat list of operands and operators: {@code ^}, then {@code * / %}, then {@code + -}, then all others, each from the left. */
 final class OperatorPrecedence {
     private record Part(Expression expression, Token first, Token last) {}
 
     private final Source source;
     private final ExpressionBuilder expressions;
     private final Deque<Part> parts = new ArrayDeque<>();
-    private final Deque<ArithmeticOperator> operators = new ArrayDeque<>();
+    private final Deque<Token> operators = new ArrayDeque<>();
 
     OperatorPrecedence(Source source, ExpressionBuilder expressions) {
         this.source = source;
@@ -25,8 +26,7 @@ final class OperatorPrecedence {
     Expression group(PartitaParser.ArithmeticContext context) {
         parts.push(part((PartitaParser.OperandContext) context.getChild(0)));
         for (int i = 1; i < context.getChildCount(); i += 2) {
-            ArithmeticOperator operator =
-                    operator(((TerminalNode) context.getChild(i)).getSymbol().getType());
+            Token operator = ((TerminalNode) context.getChild(i)).getSymbol();
             while (!operators.isEmpty() && strength(operators.element()) >= strength(operator)) {
                 join();
             }
@@ -46,13 +46,19 @@ final class OperatorPrecedence {
     private void join() {
         Part right = parts.pop();
         Part left = parts.pop();
-        Expression joined = new Arithmetic(
-                operators.pop(), left.expression(), right.expression(), source.position(left.first(), right.last()));
+        Token sign = operators.pop();
+        Position position = source.position(left.first(), right.last());
+        Expression joined = sign.getType() == PartitaParser.OPERATOR
+                ? expressions.operator(sign, left.expression(), right.expression(), position)
+                : new Arithmetic(operator(sign.getType()), left.expression(), right.expression(), position);
         parts.push(new Part(joined, left.first(), right.last()));
     }
 
-    private static int strength(ArithmeticOperator operator) {
-        return switch (operator) {
+    private static int strength(Token sign) {
+        if (sign.getType() == PartitaParser.OPERATOR) {
+            return sign.getText().equals("^") ? 4 : 1;
+        }
+        return switch (operator(sign.getType())) {
             case CONCATENATE -> 1;
             case PLUS, MINUS -> 2;
             case TIMES, DIVIDE, REMAINDER -> 3;

@@ -68,7 +68,18 @@ final class PredicateBuilder {
         }
         boolean negated = context.start.getType() == PartitaParser.NOT;
         ParseTree test = context.getChild(negated ? 1 : 0);
-        if (test instanceof PartitaParser.InContext in) {
+        if (test instanceof PartitaParser.LikeContext like && like.LPAREN() != null) {
+            if (like.LIKE() == null && like.ILIKE() == null) {
+                throw source.failure(like.start, "only LIKE and ILIKE take ANY or ALL");
+            }
+            Expression matches = quantified(
+                    tested,
+                    like.ILIKE() == null ? "LIKE" : "ILIKE",
+                    (like.ALL() != null) != negated,
+                    like.arithmetic(0),
+                    position);
+            return negated ? new Not(matches, position) : matches;
+        } else if (test instanceof PartitaParser.InContext in) {
             return in(tested, in, negated, position);
         }
         return test instanceof PartitaParser.BetweenContext between
@@ -145,8 +156,7 @@ final class PredicateBuilder {
             ComparisonOperator operator, Expression left, PartitaParser.TestContext context, Position position) {
         boolean negated = operator == ComparisonOperator.NOT_EQUAL && context.ALL() != null;
         if (!negated && (operator != ComparisonOperator.EQUAL || context.ALL() != null)) {
-            throw source.failure(
-                    context.start, "only = ANY and <> ALL compare with a parameter or a list; the others take a query");
+            return quantified(left, operator.symbol(), context.ALL() != null, context.arithmetic(), position);
         }
         Expression elements = arithmetic(context.arithmetic());
         return elements instanceof Expression.ListLiteral list
@@ -198,5 +208,19 @@ final class PredicateBuilder {
             return new InCollection(tested, builders.expressions().collection(context.collection()), negated, position);
         }
         return new InList(tested, builders.expressions().optional(context.expressions()), negated, position);
+    }
+
+    private Expression quantified(
+            Expression left,
+            String operator,
+            boolean isOfAll,
+            PartitaParser.ArithmeticContext array,
+            Position position) {
+        return builders.expressions()
+                .call(
+                        isOfAll ? "ARRAY_ALL" : "ARRAY_ANY",
+                        array.start,
+                        List.of(left, new StringLiteral(operator, position), arithmetic(array)),
+                        position);
     }
 }

@@ -11,7 +11,22 @@ import java.util.stream.IntStream;
  * name can stand. Several words that belong together become one token.
  */
 final class ReportWords {
-    private static final Set<String> TABLE_FUNCTIONS = Set.of("GENERATE_SERIES", "UNNEST");
+    private static final Set<String> TABLE_FUNCTIONS = Set.of(
+            "GENERATE_SERIES",
+            "UNNEST",
+            "GENERATE_SUBSCRIPTS",
+            "REGEXP_MATCHES",
+            "REGEXP_SPLIT_TO_TABLE",
+            "JSON_ARRAY_ELEMENTS",
+            "JSONB_ARRAY_ELEMENTS",
+            "JSON_ARRAY_ELEMENTS_TEXT",
+            "JSONB_ARRAY_ELEMENTS_TEXT",
+            "JSON_EACH",
+            "JSONB_EACH",
+            "JSON_EACH_TEXT",
+            "JSONB_EACH_TEXT",
+            "JSON_OBJECT_KEYS",
+            "JSONB_OBJECT_KEYS");
 
     private final TokenList tokens;
     private final BitSet dropped;

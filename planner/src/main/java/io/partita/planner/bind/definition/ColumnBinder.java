@@ -24,6 +24,7 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.EnumType;
@@ -52,7 +53,7 @@ final class ColumnBinder {
         ColumnDefinition definition = new ColumnDefinition(
                 column.name().text(),
                 stored(type.builtIn()),
-                KnownAttributeTypes.text(type.builtIn()),
+                text(type.builtIn()),
                 column.notNull() || (domain != null && domain.isRequired())
                         ? Nullability.NOT_NULL
                         : Nullability.NULLABLE,
@@ -61,6 +62,14 @@ final class ColumnBinder {
         return column.defaultValue()
                 .map(value -> withDefault(definition, value))
                 .orElse(definition);
+    }
+
+    private String text(TypeName type) {
+        return type.element()
+                .filter(element -> TypeNames.find(element.name()) != null)
+                .map(element ->
+                        DeclaredType.array(KnownAttributeTypes.text(element), binding.has(Meaning.TYPED_ARRAYS)))
+                .orElseGet(() -> KnownAttributeTypes.text(type));
     }
 
     /** A column of any type is stored with the type NULL. */
@@ -72,7 +81,7 @@ final class ColumnBinder {
         return new ColumnDefinition(
                 column.name(),
                 stored(type),
-                KnownAttributeTypes.text(type),
+                text(type),
                 column.nullability() == Nullability.UNCHECKED ? Nullability.NULLABLE : column.nullability(),
                 column.byDefault(),
                 column.comment());

@@ -154,6 +154,10 @@ final class CopyDeclaration {
             TypeName named = new TypeName(TypeName.quoted(user.name()), List.of(), position);
             return user instanceof EnumType && column.type() == SqlType.LIST ? named.array() : named;
         }
+        SqlType element = column.form().element();
+        if (copied.isEmpty() && element != null && column.type() == SqlType.LIST) {
+            return ResolvedType.declared(element.sqlName(), position).array();
+        }
         SqlType computed = column.certainType() == SqlType.INTERVAL ? SqlType.STRING : column.certainType();
         return ResolvedType.declared(copied.map(Column::declaredType).orElse(computed.sqlName()), position);
     }

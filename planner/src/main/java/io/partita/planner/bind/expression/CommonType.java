@@ -32,7 +32,10 @@ public final class CommonType {
     private final ScalarTypes types;
     private final OperandCoercion coercion;
 
-    CommonType(ScalarTypes types, OperandCoercion coercion) {
+    private final DocumentOperands documents;
+
+    CommonType(ScalarTypes types, OperandCoercion coercion, DocumentOperands documents) {
+        this.documents = documents;
         this.types = types;
         this.coercion = coercion;
     }
@@ -131,6 +134,13 @@ public final class CommonType {
                 return new Scalar.Call(function, read);
             }
         }
+        if (type == SqlType.LIST) {
+            List<Scalar> read = new ArrayList<>(operands);
+            places.stream()
+                    .filter(place -> isOpen(operands.get(place)))
+                    .forEach(place -> read.set(place, documents.besideArrays(operands.get(place), results)));
+            return new Scalar.Call(function, read);
+        }
         // An assignment lifts the literals of COALESCE, so its plan must not depend on their text.
         if (type == null
                 || (function == ScalarFunctions.COALESCE && coercion.isInAssignment() && type != SqlType.INTERVAL)) {
@@ -146,12 +156,12 @@ public final class CommonType {
     }
 
     /** Reads text as JSON. Beside a member of a JSON value, only a literal map or list is read so. */
-    private static Scalar besideJson(Scalar value, @Nullable SqlType type) {
+    private Scalar besideJson(Scalar value, @Nullable SqlType type) {
         String text = quotedText(value);
         boolean isJson = text == null
                 ? type == SqlType.JSON && value instanceof Scalar.Argument
                 : TextReadings.json(text) != null && (type == SqlType.JSON || TextReadings.beginsAsDocument(text));
-        return isJson ? JsonCoercion.ASSIGNED.of(value) : value;
+        return isJson ? documents.reading(JsonCoercion.ASSIGNED).of(value) : value;
     }
 
     /** An attribute without a type is compared as a time if another value is one. It may have a time of day. */

@@ -170,8 +170,14 @@ public final class ComparedOperands {
                 && !expressions.isDottedMember(other.written())) {
             return new Scalar.Call(UntypedText.BESIDE_JSON, List.of(scalar));
         }
+        Scalar array = other.type() == SqlType.LIST
+                ? expressions.documents().besideArrays(scalar, List.of(other.scalar()))
+                : scalar;
+        if (array != scalar) {
+            return array;
+        }
         return switch (other.type()) {
-            case JSON -> JsonCoercion.VALUE.of(scalar);
+            case JSON -> expressions.documents().reading(JsonCoercion.VALUE).of(scalar);
             case NUMBER, INTEGER, BIGINT, DOUBLE -> converted(Coercion.NUMBER, side, other);
             case BOOLEAN -> converted(Coercion.BOOLEAN, side, other);
             // A key refuses a parameter of another type by itself.

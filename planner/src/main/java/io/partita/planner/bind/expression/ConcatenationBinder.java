@@ -38,7 +38,7 @@ final class ConcatenationBinder {
         Side right = side(written.right());
         List<SqlType> types = List.of(left.type(), right.type());
         if (types.contains(SqlType.LIST) && !types.contains(SqlType.JSON)) {
-            return DocumentConcatenation.LIST.of(list(left), list(right));
+            return DocumentConcatenation.LIST.of(list(left, right), list(right, left));
         } else if ((types.contains(SqlType.JSON) || types.contains(SqlType.MAP))
                 && !left.isPlainText()
                 && !right.isPlainText()) {
@@ -55,8 +55,11 @@ final class ConcatenationBinder {
     }
 
     /** A value whose type is no collection is one element, even if it is NULL. */
-    private static Scalar list(Side side) {
-        if (side.written() instanceof StringLiteral literal) {
+    private Scalar list(Side side, Side other) {
+        SqlType element = expressions.documents().elementType(other.scalar());
+        if (element != SqlType.ANY && DocumentOperands.elements(side.written()) != null) {
+            return expressions.documents().array(side.written(), side.scalar(), element);
+        } else if (side.written() instanceof StringLiteral literal) {
             if (literal.value().stripLeading().startsWith("{")) {
                 throw new QueryException(
                         QueryErrorCode.TYPE_MISMATCH,
@@ -71,9 +74,9 @@ final class ConcatenationBinder {
         };
     }
 
-    private static Scalar json(Side side) {
+    private Scalar json(Side side) {
         return side.written() instanceof StringLiteral || side.written() instanceof Expression.Parameter
-                ? Conversions.castOf(side.scalar(), SqlType.JSON)
+                ? expressions.documents().result(expressions.documents().parsed(side.written(), side.scalar()))
                 : side.scalar();
     }
 
@@ -85,7 +88,9 @@ final class ConcatenationBinder {
     private Scalar text(Side side) {
         expressions.binding().parameters().expect(side.written(), SqlType.STRING, null);
         if (side.type().stored() == AttributeType.M) {
-            return Conversions.castOf(expressions.types().asTextOfJson(side.scalar(), SqlType.STRING), SqlType.STRING);
+            return Conversions.castOf(
+                    expressions.types().asTextOfJson(expressions.dialect().text(side.scalar()), SqlType.STRING),
+                    SqlType.STRING);
         }
         return expressions
                 .coercion()

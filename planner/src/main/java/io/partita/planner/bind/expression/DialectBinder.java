@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
@@ -18,6 +19,7 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,8 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
     /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
     private static final String SWITCH = Dialect.POSTGRESQL.name();
 
+    private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
+
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
     Scalar literal(Expression written, AttributeValue value) {
         Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
@@ -34,12 +38,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 && unsigned instanceof Expression.NumberLiteral number
                 && value instanceof AttributeValue.NumberValue stored
                 && (number.value().scale() != Math.max(0, stored.value().scale())
-                        || binding.text()
-                                .startsWith(
-                                        ".",
-                                        number.position().offset()
-                                                + number.position().length()
-                                                - 1));
+                        || hasPointOrExponent(number.position()));
         return losesForm
                 ? new Scalar.Constant(
                         value,
@@ -47,6 +46,13 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                         ValueForm.decimal(
                                 ((Expression.NumberLiteral) unsigned).value().scale()))
                 : new Scalar.Constant(value);
+    }
+
+    private boolean hasPointOrExponent(Position number) {
+        int end = number.offset() + number.length();
+        return number.length() > 0
+                && end <= binding.text().length()
+                && DECIMAL.matcher(binding.text()).region(number.offset(), end).matches();
     }
 
     /** A parameter is a whole number unless the program has bound it as a decimal or floating-point one. */
@@ -78,18 +84,27 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         ColumnDescription column = new ScalarTypes(scope).describe("", value);
         SqlType type = column.type();
         int scale = column.form().type() == SqlType.NUMBER ? column.form().size() : 0;
+        SqlType element = column.form().element();
+        if (type == SqlType.JSON) {
+            return text(JsonCoercion.TEXT.of(value), AttributeValue.of(type.name()), AttributeValue.of(0));
+        } else if (element != null) {
+            return text(
+                    value, AttributeValue.of(type.name()), AttributeValue.of(scale), AttributeValue.of(element.name()));
+        }
         return scale > 0
                         || type.isTimestamp()
                         || type == SqlType.TIME
                         || type == SqlType.DOUBLE
                         || type == SqlType.BINARY
-                ? new Scalar.Call(
-                        DialectFunction.TEXT,
-                        List.of(
-                                value,
-                                new Scalar.Constant(AttributeValue.of(type.name())),
-                                new Scalar.Constant(AttributeValue.of(scale))))
+                ? text(value, AttributeValue.of(type.name()), AttributeValue.of(scale))
                 : value;
+    }
+
+    private static Scalar text(Scalar value, AttributeValue... type) {
+        return new Scalar.Call(
+                DialectFunction.TEXT,
+                Stream.concat(Stream.of(value), Stream.of(type).<Scalar>map(Scalar.Constant::new))
+                        .toList());
     }
 
     /** Binds a call of {@link #SWITCH}, or returns null for any other. */

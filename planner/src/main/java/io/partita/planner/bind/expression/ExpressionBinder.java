@@ -23,10 +23,13 @@ import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
@@ -72,7 +75,7 @@ public final class ExpressionBinder {
         this.comparison = new TimeComparison(types);
         this.coercion = new OperandCoercion(this, scope);
         this.compared = new ComparedOperands(this, types);
-        this.common = new CommonType(types, coercion);
+        this.common = new CommonType(types, coercion, documents());
         this.predicates = new PredicateBinder(binding, this);
     }
 
@@ -96,6 +99,10 @@ public final class ExpressionBinder {
 
     public DialectBinder dialect() {
         return new DialectBinder(binding, scope);
+    }
+
+    public DocumentOperands documents() {
+        return new DocumentOperands(this);
     }
 
     public OperandCoercion coercion() {
@@ -162,7 +169,10 @@ public final class ExpressionBinder {
     }
 
     private Scalar bindOther(Expression expression) {
-        if (expression instanceof PathExpression path) {
+        Scalar member = new StepBinder(this, scope).bind(expression);
+        if (member != null) {
+            return member;
+        } else if (expression instanceof PathExpression path) {
             Expression meant = orArray(path);
             return meant instanceof PathExpression ? path(path) : bind(meant);
         } else if (expression instanceof Expression.Parameter parameter) {
@@ -171,7 +181,7 @@ public final class ExpressionBinder {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = dialect().switched(call);
-            return switched == null ? functions.bind(call) : switched;
+            return switched == null ? functions.bind(new CallSpellings(binding, scope).meant(call)) : switched;
         } else if (predicates.binds(expression)) {
             return coercion.withinCondition(() -> predicates.bind(expression));
         } else if (isCollection(expression)) {
@@ -219,7 +229,7 @@ public final class ExpressionBinder {
         }
         Scalar value = scope.resolve(path);
         warnOfSubscript(path);
-        return value;
+        return path.steps().isEmpty() ? documents().withAllColumns(value) : value;
     }
 
     /** The list that a path such as {@code ARRAY[1]} means here, or else the expression itself. */
@@ -237,11 +247,13 @@ public final class ExpressionBinder {
         }
     }
 
-    /** The lists of document tables are those of PartiQL, and cause no warning. */
+    /** The lists of document tables are those of PartiQL. */
+    public boolean isSqlArray(Scalar value) {
+        return types.of(value) == SqlType.LIST && (types.attribute(value) == null || declaredType(value) != null);
+    }
+
     private void warnOfSubscript(Scalar base, PathStep step) {
-        if (Subscripts.mayCountFromOne(step)
-                && types.of(base) == SqlType.LIST
-                && (types.attribute(base) == null || declaredType(base) != null)) {
+        if (Subscripts.mayCountFromOne(step) && isSqlArray(base)) {
             binding.warnings().add(Subscripts.warning((Expression.IndexStep) step));
         }
     }
@@ -305,6 +317,9 @@ public final class ExpressionBinder {
         }
         Scalar left = bind(arithmetic.left());
         Scalar right = bind(arithmetic.right());
+        if (function == ScalarFunctions.MINUS && deletesKey(left, arithmetic.right(), right)) {
+            return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
+        }
         Scalar temporal = temporal(arithmetic, left, right);
         if (temporal != null) {
             return temporal;
@@ -312,6 +327,18 @@ public final class ExpressionBinder {
         Scalar first = operand(arithmetic, arithmetic.left(), left);
         Scalar second = operand(arithmetic, arithmetic.right(), right);
         return function == ScalarFunctions.DIVIDE ? dialect().quotient(first, second) : function.of(first, second);
+    }
+
+    /** In the dialect {@code sql}, a number is subtracted from JSON, and is no place in an array. */
+    private boolean deletesKey(Scalar document, Expression written, Scalar key) {
+        if (types.of(document) == SqlType.JSON && binding.has(Meaning.JSON_VALUES)) {
+            return true;
+        }
+        return types.holdsJson(document)
+                && (written instanceof StringLiteral text
+                        ? TextReadings.number(text.value()) == null
+                        : types.of(key) == SqlType.LIST
+                                || (types.of(key) == SqlType.STRING && types.of(document) == SqlType.JSON));
     }
 
     /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */
@@ -416,14 +443,18 @@ public final class ExpressionBinder {
         } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
             return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
         }
-        Scalar operand = types.asTextOfJson(bind(cast.operand()), type);
+        Scalar bound = bind(cast.operand());
+        Scalar operand = types.asTextOfJson(type == SqlType.STRING ? dialect().text(bound) : bound, type);
         binding.parameters().expect(cast.operand(), type, null);
+        if (type == SqlType.JSON && !cast.lenient() && binding.has(Meaning.JSON_VALUES)) {
+            return documents().parsed(cast.operand(), operand);
+        } else if (cast.type().element().isPresent() && !cast.lenient()) {
+            operand = documents()
+                    .cast(cast.operand(), operand, cast.type().element().get());
+        }
         List<Scalar> operands = new ArrayList<>();
         boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
-        operands.add(
-                dropsZone
-                        ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP)
-                        : type == SqlType.STRING ? dialect().text(operand) : operand);
+        operands.add(dropsZone ? TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP) : operand);
         operands.add(new Scalar.Constant(AttributeValue.of(type.name())));
         operands.addAll(TypeBoundsBinder.bounds(cast.type(), type));
         Scalar converted = new Scalar.Call(cast.lenient() ? ScalarFunctions.TRY_CAST : ScalarFunctions.CAST, operands);
@@ -578,5 +609,10 @@ public final class ExpressionBinder {
                                     attribute + " is compared with a " + type.words()
                                             + " and has values of other types, which are never equal, less or greater; convert them with TRY_CAST"));
         }
+    }
+
+    /** The list of the rows that a function makes. */
+    public Scalar rows(LibraryFunction function, Expression.FunctionCall call) {
+        return functions.rows(function, call);
     }
 }

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -88,5 +89,10 @@ public abstract class ForwardingScope implements Scope {
     @Override
     public Scalar subquery(Expression expression) {
         return scope.subquery(expression);
+    }
+
+    @Override
+    public @Nullable SqlTable tableCalled(Identifier name) {
+        return scope.tableCalled(name);
     }
 }

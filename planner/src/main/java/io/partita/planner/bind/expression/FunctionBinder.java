@@ -53,6 +53,11 @@ public final class FunctionBinder {
             return new OverlapBinder(expressions, call.position()).bind(call.arguments());
         }
         String name = call.name().text();
+        if (name.equalsIgnoreCase("ARRAY")
+                && call.arguments().size() == 1
+                && call.arguments().get(0) instanceof Expression.ScalarSubquery) {
+            return expressions.subquery(call);
+        }
         NamedFunction named = FunctionLibrary.find(TimeBinder.function(call));
         if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
             return expressions.aggregate(call);
@@ -268,7 +273,16 @@ public final class FunctionBinder {
         return call(function, arguments, bound);
     }
 
-    private Scalar call(LibraryFunction function, List<Expression> arguments, List<Scalar> bound) {
+    private Scalar call(LibraryFunction function, List<Expression> arguments, List<Scalar> given) {
+        if (function.symbol().startsWith("JSONB_CONTAIN")
+                && expressions.documents().areArrays(given)) {
+            int whole = function.symbol().equals("JSONB_CONTAINS") ? 0 : 1;
+            return call(
+                    "ARRAY_CONTAINS_ALL",
+                    List.of(arguments.get(whole), arguments.get(1 - whole)),
+                    List.of(given.get(whole), given.get(1 - whole)));
+        }
+        List<Scalar> bound = expressions.documents().arguments(function.signature(), arguments, given);
         if (function.symbol().equals("TO_CHAR") && expressions.types().of(bound.get(0)) == SqlType.INTERVAL) {
             return call("INTERVAL_TO_CHAR", arguments, bound);
         }
@@ -279,7 +293,16 @@ public final class FunctionBinder {
         if (operands.isEmpty() && isOfNow(function.signature())) {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
         }
-        return expressions.common().call(function, operands);
+        Scalar call = expressions.common().call(function, operands);
+        return function.signature().result().equals("JSON")
+                ? expressions.documents().result(call)
+                : call;
+    }
+
+    /** The list of the rows that a function makes. */
+    Scalar rows(LibraryFunction function, FunctionCall call) {
+        checkCount(call, function.signature());
+        return call(function, call.arguments());
     }
 
     /** Whether it is of the current time if no other is given. */
@@ -293,6 +316,7 @@ public final class FunctionBinder {
     Scalar argument(Signature signature, int place, Expression argument, Scalar bound) {
         Parameter parameter = signature.parameter(place);
         Scalar operand = switch (parameter.type()) {
+            case "JSON" -> expressions.documents().json(argument, bound);
             case "NUMBER" -> expressions.number(argument, bound);
             case "STRING|NUMBER|BOOLEAN" ->
                 expressions

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.StoredTimeText;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,11 +64,23 @@ final class LiteralBinder {
     }
 
     Scalar list(ListLiteral literal) {
+        if (expressions.binding().has(Meaning.TYPED_ARRAYS)) {
+            return array(literal);
+        }
         List<Scalar> operands = new ArrayList<>(literal.elements().size());
         for (Expression element : literal.elements()) {
             operands.add(element(element));
         }
         return folded(new Scalar.Call(ScalarFunctions.LIST, operands), literal.position());
+    }
+
+    /** The literals of an array tell the type of its elements, so they stay in the plan. */
+    private Scalar array(ListLiteral literal) {
+        Scalar.Call call = new Scalar.Call(ScalarFunctions.LIST, expressions.bindAll(literal.elements()));
+        return folded(call, literal.position()) instanceof Scalar.Constant constant
+                ? new Scalar.Constant(
+                        constant.value(), null, expressions.types().forms().of(call))
+                : call;
     }
 
     /** Sets are checked for duplicates, so their literals stay in the plan, where that is done once. */

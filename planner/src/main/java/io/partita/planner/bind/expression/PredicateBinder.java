@@ -14,11 +14,13 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.OperandTypes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
@@ -244,13 +246,25 @@ final class PredicateBinder {
         if (expressions.orArray(uncast) instanceof Expression.ListLiteral list) {
             return in(new InList(in.operand(), list.elements(), in.negated(), in.position()));
         }
+        List<Expression> listed = DocumentOperands.elements(uncast);
+        if (listed != null) {
+            return in(new InList(in.operand(), listed, in.negated(), in.position()));
+        }
         Scalar operand = operand(in.operand(), false);
         Scalar elements = in.collection() instanceof Expression.Parameter parameter
-                ? binding.parameters().bind(parameter, true)
+                ? elements(binding.parameters().bind(parameter, true))
                 : elements(in.collection());
         expressions.expect(in.collection(), operand);
         return membership(
                 expressions.compared().of(List.of(in.operand(), in.collection()), List.of(operand, elements)));
+    }
+
+    /** A program for PostgreSQL may bind the text of an array. */
+    private Scalar elements(Scalar.Argument spread) {
+        return binding.has(Meaning.TYPED_ARRAYS)
+                ? Coercion.ELEMENTS.of(ArrayOperator.READ.of(
+                        new Scalar.Argument(spread.slot(), false), DocumentOperands.name(SqlType.STRING)))
+                : spread;
     }
 
     private Scalar elements(Expression written) {
@@ -263,7 +277,7 @@ final class PredicateBinder {
                             + "; compare with = or CONTAINS",
                     written.position());
         }
-        return Coercion.ELEMENTS.of(collection);
+        return Coercion.ELEMENTS.of(expressions.documents().flat(collection));
     }
 
     private Scalar like(Like like) {

@@ -78,7 +78,10 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
     /** A type from the text that a schema record has of it. */
     public static TypeName declared(String text, Position position) {
         DeclaredType type = DeclaredType.of(text);
-        return new TypeName(type.name(), type.arguments(), position);
+        DeclaredType element = type.element();
+        return element == null
+                ? new TypeName(type.name(), type.arguments(), position)
+                : declared(element.text(), position).array();
     }
 
     /** The type that a name would be without its quotes, as dumps write {@code "text"} and {@code public.citext}. */

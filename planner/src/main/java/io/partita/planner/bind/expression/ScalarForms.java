@@ -2,8 +2,10 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.DocumentConcatenation;
 import io.partita.planner.model.expression.DomainCheck;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.RankingFunction;
@@ -14,6 +16,7 @@ import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.WindowFunction;
+import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -62,7 +65,27 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
             return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
         } else if (function instanceof EnumFunction ofEnum) {
-            return ofEnum.kind() == EnumFunction.Kind.ORDER ? ValueForm.NONE : ValueForm.of(ofEnum.type());
+            return ofEnum.kind() == EnumFunction.Kind.ORDER
+                    ? ValueForm.NONE
+                    : ofEnum.resultType() == SqlType.LIST
+                            ? ValueForm.of(ofEnum.type()).array(SqlType.STRING)
+                            : ValueForm.of(ofEnum.type());
+        } else if (function instanceof ArrayOperator operator) {
+            return switch (operator) {
+                case READ, CAST ->
+                    (ScalarTypes.castTarget(call) == SqlType.NUMBER
+                                    ? ValueForm.decimal(number(call, 3))
+                                    : ValueForm.NONE)
+                            .array(ScalarTypes.castTarget(call));
+                case ELEMENT -> operand.apply(0).ofElement();
+                case FLATTEN, OF_ROWS -> operand.apply(0);
+            };
+        } else if (function == DocumentConcatenation.LIST
+                || (function instanceof LibraryFunction library
+                        && library.signature().result().equals("LIST"))) {
+            return ofList(call, operand);
+        } else if (function == ScalarFunctions.CAST && ScalarTypes.castTarget(call) == SqlType.LIST) {
+            return operand.apply(0);
         } else if (function instanceof SourceName || function instanceof DomainCheck || function == Coercion.NUMBER) {
             return operand.apply(0);
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
@@ -72,17 +95,13 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             case "PLUS", "MINUS", "REMAINDER", "BITAND", "BITOR", "BITXOR" ->
                 operand.apply(0).beside(operand.apply(1));
             case "STEP" ->
-                Stream.of(operand.apply(0).nested(), scope == null ? ValueForm.NONE : scope.form(call))
+                Stream.of(operand.apply(0).ofElement(), scope == null ? ValueForm.NONE : scope.form(call))
                         .filter(form -> !form.equals(ValueForm.NONE))
                         .findFirst()
                         .orElseGet(() -> ValueForm.of(types.of(call)));
-            case "LIST" ->
-                IntStream.range(0, call.operands().size())
-                        .mapToObj(operand)
-                        .reduce(ValueForm.NONE, ValueForm::beside)
-                        .nested();
+            case "LIST" -> ofElements(call.operands(), operand);
             case "TIMES" -> operand.apply(0).times(operand.apply(1));
-            case "NEGATE", "NULLIF", "ABS", "BITNOT" -> operand.apply(0);
+            case "NEGATE", "NULLIF", "ABS", "BITNOT", "SHIFT_LEFT", "SHIFT_RIGHT" -> operand.apply(0);
             case "ROUND", "TRUNCATE" -> ValueForm.decimal(number(call, 1));
             case "DATE_PART" -> ValueForm.decimal(0);
             case "CAST", "TRY_CAST" ->
@@ -105,10 +124,43 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         };
     }
 
+    /** The form of an array of some values. */
+    private ValueForm ofElements(List<Scalar> values, IntFunction<ValueForm> forms) {
+        List<Integer> known = IntStream.range(0, values.size())
+                .filter(place ->
+                        !(values.get(place) instanceof Scalar.Constant constant) || Truth.isKnown(constant.value()))
+                .boxed()
+                .toList();
+        List<ValueForm> all = known.stream().map(forms::apply).distinct().toList();
+        ValueForm form = all.stream().reduce(ValueForm::beside).orElse(ValueForm.NONE);
+        SqlType type = known.stream()
+                .map(values::get)
+                .map(types::of)
+                .reduce(CommonType::of)
+                .orElse(SqlType.ANY);
+        // Each number keeps its own scale.
+        return (all.size() > 1 && form.type() == SqlType.NUMBER ? ValueForm.NONE : form)
+                .array(type == SqlType.NUMBER && form.isWhole() ? form.type() : type);
+    }
+
+    /** A function that gives a list keeps the form of the array that it reads, or cuts a text into texts. */
+    private static ValueForm ofList(Scalar.Call call, IntFunction<ValueForm> operand) {
+        if (call.function().symbol().equals("ARRAY_POSITIONS")) {
+            return ValueForm.NONE.array(SqlType.INTEGER);
+        } else if (call.function() instanceof LibraryFunction library
+                && library.signature().parameter(0).type().equals("STRING")) {
+            return ValueForm.NONE.array(SqlType.STRING);
+        }
+        return IntStream.range(0, call.operands().size())
+                .mapToObj(operand)
+                .filter(form -> form.element() != null)
+                .reduce(ValueForm.NONE, ValueForm::beside);
+    }
+
     /** The form of an aggregate or a window function, if it says more than the type. */
     public ValueForm of(WindowFunction function, List<Scalar> operands) {
         if (function == AggregateFunction.ARRAY_AGG) {
-            return of(operands.get(0)).nested();
+            return ofElements(operands, place -> of(operands.get(place)));
         } else if (function == AggregateFunction.SUM) {
             ValueForm term = of(operands.get(0));
             return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());

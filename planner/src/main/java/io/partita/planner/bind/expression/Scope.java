@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -30,6 +31,11 @@ public interface Scope {
     /** Whether a name is that of a table, a view or a derived table with such a column. */
     default boolean hasColumn(Identifier qualifier, Identifier column) {
         return false;
+    }
+
+    /** The table that a name stands for, unless a column has that name; or null. */
+    default @Nullable SqlTable tableCalled(Identifier name) {
+        return null;
     }
 
     /** What the steps after any expression mean. */

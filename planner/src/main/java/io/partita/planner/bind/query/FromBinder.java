@@ -96,6 +96,8 @@ final class FromBinder {
             return join(LateralBinder.leftDeep(join));
         } else if (relation instanceof Relation.TableFunction function) {
             return laterals.function(function, FromBinder::oneRow, false);
+        } else if (relation instanceof Relation.Unnested unnested && outer != null) {
+            return laterals.path(unnested, FromBinder::oneRow, false);
         } else if (relation instanceof Relation.Pivot pivot) {
             return source(new PivotBinder(pivot.input(), query -> relations.bind(query, outer)).derived(pivot));
         } else if (relation instanceof Relation.Unpivot unpivot) {

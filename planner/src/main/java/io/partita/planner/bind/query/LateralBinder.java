@@ -19,12 +19,13 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.function.RowFunction;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,8 +43,12 @@ final class LateralBinder {
     private final RelationScope scope;
     private final ExpressionBinder expressions;
 
-    /** A collection, and the type of its elements. */
-    private record ElementSource(Scalar collection, SqlType type) {}
+    /** A collection, and the columns that each element makes. A column without a label is called as the function is. */
+    private record ElementSource(Scalar collection, List<ColumnDescription> columns) {
+        ElementSource(Scalar collection, SqlType type) {
+            this(collection, List.of(column("", type)));
+        }
+    }
 
     LateralBinder(Binding binding, RelationBinder relations, RelationScope scope) {
         this.binding = binding;
@@ -167,13 +172,13 @@ final class LateralBinder {
                 column);
     }
 
-    private Supplier<BoundRelation> path(Unnested unnested, Supplier<BoundRelation> left, boolean isOuter) {
-        Scalar collection = scope.resolve(unnested.path());
+    Supplier<BoundRelation> path(Unnested unnested, Supplier<BoundRelation> left, boolean isOuter) {
+        Scalar collection = expressions.documents().flat(scope.resolve(unnested.path()));
         Identifier name = unnested.alias().orElse(new Identifier(lastName(unnested), false, unnested.position()));
         scope.add(new FromSource.OfColumns(
                 name,
                 List.of(
-                        column(name.text(), SqlType.ANY).withForm(formOfElements(collection)),
+                        expressions.documents().column(name.text(), collection),
                         column(unnested.at().map(Identifier::text).orElse(""), SqlType.ANY)),
                 unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
                 null));
@@ -189,10 +194,6 @@ final class LateralBinder {
                 .text();
     }
 
-    private ValueForm formOfElements(Scalar collection) {
-        return expressions.types().forms().of(collection).nested();
-    }
-
     private static ColumnDescription column(String label, SqlType type) {
         return new ColumnDescription(label, type, null, null);
     }
@@ -205,19 +206,41 @@ final class LateralBinder {
 
     Supplier<BoundRelation> function(TableFunction function, Supplier<BoundRelation> left, boolean isOuter) {
         ElementSource source = elements(function.call());
-        List<ColumnDescription> columns = new ArrayList<>(
-                List.of(column(name(function).text(), source.type()).withForm(formOfElements(source.collection()))));
-        List<Scalar> outputs = new ArrayList<>(List.of(BoundRelation.Unnested.ELEMENT));
+        String name = name(function).text();
+        List<ColumnDescription> columns = new ArrayList<>();
+        List<Scalar> outputs = new ArrayList<>();
+        for (ColumnDescription column : source.columns()) {
+            outputs.add(output(source, columns.size()));
+            columns.add(column.label().isEmpty() ? column.as(name) : column);
+        }
         if (function.ordinality()) {
             columns.add(column("ordinality", SqlType.BIGINT));
             outputs.add(ScalarFunctions.PLUS.of(BoundRelation.Unnested.PLACE, ONE));
         }
+        List<ColumnDescription> named = new ArrayList<>(BoundRelation.renamed(columns, function.columns()));
+        if (columns.size() == 1
+                && function.columns().isEmpty()
+                && !named.get(0).label().equalsIgnoreCase(name)) {
+            // The alias is a second name of the only column.
+            named.add(named.get(0).as(name));
+            outputs.add(outputs.get(0));
+        }
         scope.add(new FromSource.OfColumns(
                 name(function),
-                BoundRelation.renamed(columns, function.columns()),
-                function.ordinality() ? List.of(0, 1) : List.of(0),
+                named,
+                IntStream.range(0, columns.size()).boxed().toList(),
                 null));
         return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
+    }
+
+    private Scalar output(ElementSource source, int place) {
+        Scalar value = source.columns().size() == 1
+                ? BoundRelation.Unnested.ELEMENT
+                : ArrayOperator.ELEMENT.of(
+                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place + 1L)));
+        return source.columns().get(place).type() == SqlType.JSON
+                ? expressions.documents().result(value)
+                : value;
     }
 
     /** A function that makes rows among the items of a SELECT stands for a hidden last table of its FROM. */
@@ -234,15 +257,19 @@ final class LateralBinder {
                     calls.get(1).position());
         }
         ElementSource source = elements(calls.get(0));
+        if (source.columns().size() > 1) {
+            throw BindingRefusals.invalid(
+                    "this function makes several columns; write it in FROM",
+                    calls.get(0).position());
+        }
         FromSource hidden = new FromSource.OfColumns(
                 unnamed(calls.get(0).position()),
-                List.of(column("", source.type()).withForm(formOfElements(source.collection()))),
+                List.of(source.columns().get(0).as("")),
                 List.of(),
                 null);
         scope.add(hidden);
         scope.makesRows(calls.get(0), hidden);
-        return () -> new BoundRelation.Unnested(
-                from.get(), source.collection(), false, List.of(BoundRelation.Unnested.ELEMENT));
+        return () -> new BoundRelation.Unnested(from.get(), source.collection(), false, List.of(output(source, 0)));
     }
 
     private static void collect(Expression expression, List<FunctionCall> calls) {
@@ -263,13 +290,28 @@ final class LateralBinder {
                     call.name().text() + " is no aggregate, so it takes no DISTINCT, ORDER BY, FILTER or OVER",
                     call.position());
         }
-        if (!call.name().text().equalsIgnoreCase(GeneratedSeries.NAME)) {
+        RowFunction function = RowFunction.find(call.name().text());
+        if (function != null) {
+            return new ElementSource(expressions.rows(function.rows(), call), function.columns());
+        } else if (call.name().text().equalsIgnoreCase("UNNEST") && written.size() > 1) {
+            written.forEach(array -> binding.parameters().expect(array, SqlType.LIST, null));
+            List<Scalar> arrays = expressions.bindAll(written).stream()
+                    .map(expressions.documents()::flat)
+                    .toList();
+            return new ElementSource(
+                    new Scalar.Call(RowFunction.ZIP, arrays),
+                    arrays.stream()
+                            .map(array -> expressions.documents().column("unnest", array))
+                            .toList());
+        } else if (!call.name().text().equalsIgnoreCase(GeneratedSeries.NAME)) {
             if (written.size() != 1) {
                 throw BindingRefusals.invalid("UNNEST takes one list, set or map", call.position());
             }
             Scalar collection = expressions.bind(written.get(0));
             binding.parameters().expect(written.get(0), SqlType.LIST, null);
-            return new ElementSource(collection, SqlType.ANY);
+            return new ElementSource(
+                    expressions.documents().flat(collection),
+                    List.of(expressions.documents().column("", collection)));
         } else if (written.size() < 2 || written.size() > 3) {
             throw BindingRefusals.invalid(
                     "wrong number of arguments: write " + GeneratedSeries.NAME + "(start, stop [, step])",

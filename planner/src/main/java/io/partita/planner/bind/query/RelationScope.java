@@ -16,6 +16,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.Scope;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -585,5 +586,20 @@ final class RelationScope implements Scope {
     @Override
     public Scalar subquery(Expression expression) {
         return subqueries == null ? Scope.super.subquery(expression) : subqueries.bind(expression);
+    }
+
+    @Override
+    public @Nullable SqlTable tableCalled(Identifier name) {
+        if (sources.stream().anyMatch(source -> source.known(name).isPresent())) {
+            return null;
+        }
+        for (FromSource source : sources) {
+            if (source.isNamed(name)) {
+                return source instanceof FromSource.OfTable table
+                        ? table.scope().table()
+                        : null;
+            }
+        }
+        return outer == null ? null : outer.tableCalled(name);
     }
 }

@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.RowPredicates;
 import io.partita.planner.bind.expression.TimeComparison;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ColumnDescription;
@@ -40,6 +41,8 @@ final class SubqueryBinder {
                             .withOrigin(column.origin())
                             .withForm(column.form()),
                     expression);
+        } else if (expression instanceof Expression.FunctionCall array) {
+            return array((Expression.ScalarSubquery) array.arguments().get(0));
         } else if (expression instanceof Expression.Exists exists) {
             BoundRelation.Query bound = relations.bind(exists.query(), scope);
             return scope.field(new BoundField.Exists(bound.relation()), SqlType.BOOLEAN, expression);
@@ -49,6 +52,19 @@ final class SubqueryBinder {
             return quantified(quantified);
         }
         throw new IllegalArgumentException("no subquery: " + expression);
+    }
+
+    /** {@code ARRAY(SELECT ..)}. */
+    private Scalar array(Expression.ScalarSubquery subquery) {
+        BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
+        ColumnDescription column = bound.columns().get(0).inItsForm();
+        BoundField rows = new BoundField.Rows(bound.relation());
+        return ArrayOperator.OF_ROWS.of(scope.field(
+                rows,
+                () -> rows,
+                new ColumnDescription("", SqlType.LIST, null, null)
+                        .withForm(column.form().array(column.certainType())),
+                subquery));
     }
 
     private Scalar in(Expression.InQuery in) {

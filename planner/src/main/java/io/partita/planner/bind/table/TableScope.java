@@ -231,4 +231,9 @@ public final class TableScope implements Scope {
                 .required(table.requires(attribute))
                 .withForm(table.form(attribute));
     }
+
+    @Override
+    public @Nullable SqlTable tableCalled(Identifier name) {
+        return view == null && isTable(name) && !hasColumn(name) ? table : null;
+    }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.RemoveClause;
 import io.partita.parser.syntax.Statement.SetClause;
@@ -26,11 +27,15 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Assignment;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table takes a new key for a row. */
@@ -53,7 +58,7 @@ final class AssignmentBinder {
 
     List<Assignment> bind(List<? extends UpdateClause> clauses) {
         List<Assignment> assignments = new ArrayList<>(clauses.size());
-        for (UpdateClause clause : clauses) {
+        for (UpdateClause clause : binding.has(Meaning.ARRAYS_FROM_ONE) ? withWholeArrays(clauses) : clauses) {
             Assignment assignment = clause instanceof SetClause set ? set(set) : remove((RemoveClause) clause);
             checkDisjoint(assignments, assignment.path(), clause.position());
             assignments.add(assignment);
@@ -68,6 +73,43 @@ final class AssignmentBinder {
             }
         }
         return assignments;
+    }
+
+    /** Rewrites {@code a[1] = x, a[2] = y} as one assignment to the array, which may have to grow. */
+    private List<UpdateClause> withWholeArrays(List<? extends UpdateClause> clauses) {
+        List<UpdateClause> rewritten = new ArrayList<>();
+        Map<String, SetClause> arrays = new LinkedHashMap<>();
+        for (UpdateClause clause : clauses) {
+            if (!(clause instanceof SetClause set)
+                    || set.path().steps().isEmpty()
+                    || !(targets.resolve(set.path(), Use.ASSIGNED) instanceof Scalar.Attribute target)
+                    || target.path().isTopLevel()
+                    || !expressions.isSqlArray(
+                            new Scalar.Attribute(Path.of(target.path().attribute())))) {
+                rewritten.add(clause);
+                continue;
+            }
+            Position at = set.path().position();
+            if (target.path().steps().size() > 1
+                    || !(set.path().steps().get(set.path().steps().size() - 1) instanceof Expression.IndexStep step)) {
+                throw BindingRefusals.unsupported("SET takes one subscript of an array; assign the whole array", at);
+            }
+            String name = target.path().attribute();
+            Expression.PathExpression array =
+                    new Expression.PathExpression(new Identifier(name, true, at), List.of(), at);
+            List<Expression> arguments = List.of(
+                    arrays.containsKey(name) ? arrays.get(name).value() : array,
+                    new Expression.NumberLiteral(BigDecimal.valueOf(step.index()), at),
+                    set.value());
+            arrays.put(
+                    name,
+                    new SetClause(
+                            array,
+                            FunctionCall.of(new Identifier("ARRAY_SET", false, at), arguments, at),
+                            set.position()));
+        }
+        rewritten.addAll(arrays.values());
+        return rewritten;
     }
 
     private Path path(Expression.PathExpression expression, Use use) {
@@ -179,6 +221,11 @@ final class AssignmentBinder {
         Scalar value = scope instanceof WriteScope names && names.readsOthers(written)
                 ? names.subquery(written)
                 : binder.bindValue(written);
+        if (!path.isTopLevel()
+                && binding.has(Meaning.JSON_VALUES)
+                && binder.types().of(value) == SqlType.JSON) {
+            value = JsonCoercion.MEMBER.of(value);
+        }
         SqlType shown = path.isTopLevel() ? binding.names().type(table, path.attribute()) : SqlType.ANY;
         if (table.column(path.attribute()).filter(Column::isDocument).isPresent()) {
             binding.parameters().keepText(written);

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.reduction;
 
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.DocumentConcatenation;
@@ -32,6 +33,7 @@ final class PortableFunctions {
         add("dialect", DialectFunction.values());
         add("typed", TypedText.values());
         add("json", JsonCoercion.values());
+        add("array", ArrayOperator.values());
         add("concatenation", DocumentConcatenation.values());
         add("folded", FoldedCase.values());
         add("untyped", UntypedText.values());

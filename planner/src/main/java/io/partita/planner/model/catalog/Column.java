@@ -3,6 +3,7 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.Declarations;
+import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.UserType;
@@ -50,13 +51,15 @@ public record Column(
     }
 
     public ValueForm form() {
-        return userType instanceof EnumType own ? ValueForm.of(own) : ValueForm.of(type, declaredType);
+        return userType instanceof EnumType own
+                ? (type == SqlType.LIST ? ValueForm.of(own).array(SqlType.STRING) : ValueForm.of(own))
+                : ValueForm.of(type, declaredType);
     }
 
     /** Its type as CREATE TABLE names it. */
     public String typeText() {
         return userType == null
-                ? declaredType
+                ? DeclaredType.of(declaredType).shown()
                 : TypeName.quoted(userType.name()) + (enumType() != null && type == SqlType.LIST ? "[]" : "");
     }
 

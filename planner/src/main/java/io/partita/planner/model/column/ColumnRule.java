@@ -7,16 +7,21 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.model.type.TypeNames;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +45,8 @@ public final class ColumnRule {
     private final Role role;
     private final @Nullable Bound bound;
     private final @Nullable EnumType enumType;
+    private final @Nullable ColumnRule elements;
+    private final boolean isTypedArray;
     private final boolean isJson;
     private final boolean isBytea;
     private final boolean isOfSqlTable;
@@ -57,6 +64,8 @@ public final class ColumnRule {
         this.enumType = enumType;
         this.name = column.name();
         this.declared = DeclaredType.of(column);
+        this.elements = ofElements(name, declared.element());
+        this.isTypedArray = declared.isTypedArray();
         this.canonical = isOfSqlTable ? TypedText.of(declared) : null;
         this.ofLocalTime = ofLocalTime;
         this.isBytea = isOfSqlTable && declared.name().equals("BYTEA");
@@ -67,6 +76,21 @@ public final class ColumnRule {
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
         this.isJson = declared.name().equals("JSON")
                 || ((isOfSqlTable || declared.isKept()) && declared.name().equals("JSONB"));
+    }
+
+    private static @Nullable ColumnRule ofElements(String name, @Nullable DeclaredType element) {
+        if (element == null) {
+            return null;
+        }
+        SqlType type = TypeNames.ofElement(element);
+        ColumnDefinition column = new ColumnDefinition(
+                name + "[]",
+                Objects.requireNonNullElse(type.stored(), AttributeType.NULL),
+                element.text(),
+                ColumnDefinition.Nullability.NULLABLE,
+                null,
+                null);
+        return new ColumnRule(column, type, Role.PLAIN, true, null, null);
     }
 
     String name() {
@@ -93,6 +117,7 @@ public final class ColumnRule {
         return bound == null
                 && canonical == null
                 && enumType == null
+                && !isTypedArray
                 && type != SqlType.INTERVAL
                 && !type.isTemporal()
                 && !isJson;
@@ -104,6 +129,7 @@ public final class ColumnRule {
                 && isJson == other.isJson
                 && (type == other.type || (!type.isTemporal() && !other.type.isTemporal() && type != SqlType.INTERVAL));
         if (!isSameKind
+                || (isTypedArray && !declared.text().equals(other.declared.text()))
                 || (canonical != null && canonical != other.canonical)
                 || (bound != null && other.bound == null)) {
             return false;
@@ -159,7 +185,9 @@ public final class ColumnRule {
         if (value.type() == AttributeType.NULL) {
             return assignNull(value);
         }
-        if (type.isTemporal()) {
+        if (elements != null && (isTypedArray || ArrayText.begins(value))) {
+            return array(value, elements, arguments);
+        } else if (type.isTemporal()) {
             AttributeValue time = time(value, arguments);
             return bound == null ? time : fitted(value, time);
         } else if ((value.type() == stored && !isJson && type != SqlType.INTERVAL && canonical == null)
@@ -168,6 +196,19 @@ public final class ColumnRule {
         }
         AttributeValue converted = converted(value, arguments);
         return bound == null || converted.type() != stored ? converted : fitted(value, converted);
+    }
+
+    /** A string in a list of JSON values is a JSON string, and is not read again. */
+    private AttributeValue array(AttributeValue value, ColumnRule element, Arguments arguments) {
+        AttributeValue list;
+        try {
+            list = ArrayOperator.list(value, arguments);
+        } catch (QueryException malformed) {
+            throw refused(value, malformed, QueryErrorCode.INVALID_TEXT);
+        }
+        return element.isJson && !ArrayText.begins(value)
+                ? list
+                : ArrayOperator.map(list, each -> Objects.requireNonNull(element.assign(each, arguments)));
     }
 
     /** A number stays one, because only of numbers a store knows when an item expires. A key has the type of the table. */
@@ -219,7 +260,11 @@ public final class ColumnRule {
                 : SqlType.of(Objects.requireNonNull(stored));
         try {
             if (isJson) {
-                return ValueJson.parse(((StringValue) value).value());
+                boolean keepsNull = isOfSqlTable
+                        && arguments.execution() != null
+                        && arguments.execution().options().dialect().has(Meaning.JSON_VALUES);
+                AttributeValue json = JsonCoercion.JSONB.apply(value);
+                return keepsNull ? json : Jsonb.member(json);
             } else if (isBytea && value instanceof StringValue text) {
                 return TypedText.BYTEA.read(text.value());
             } else if (canonical != null) {
@@ -247,7 +292,7 @@ public final class ColumnRule {
     private QueryException refused(AttributeValue value, QueryException reason, QueryErrorCode code) {
         return QueryException.of(
                 code,
-                "column \"" + name + "\" is " + declared.text() + " and cannot take " + ScalarText.of(value) + ": "
+                "column \"" + name + "\" is " + declared.shown() + " and cannot take " + ScalarText.of(value) + ": "
                         + reason.getMessage(),
                 reason);
     }

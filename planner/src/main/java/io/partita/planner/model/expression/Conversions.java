@@ -69,7 +69,7 @@ public final class Conversions {
         return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
     }
 
-    private static String name(Scalar name) {
+    static String name(Scalar name) {
         return ((StringValue) ((Scalar.Constant) name).value()).value();
     }
 

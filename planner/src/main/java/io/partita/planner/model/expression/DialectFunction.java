@@ -15,7 +15,7 @@ public enum DialectFunction implements ScalarFunction {
                     (dividend, divisor) -> dividend.scale() > 0 || divisor.scale() > 0 || divisor.signum() == 0
                             ? Arithmetic.divide(dividend, divisor)
                             : dividend.divideToIntegralValue(divisor))),
-    /** The {@link PostgresqlText} of its first operand. The others are the name of its type and its scale. */
+    /** The {@link PostgresqlText} of its first operand. The others are the name of its type, its scale, and the type of the elements of an array. */
     TEXT(SqlType.STRING, DialectFunction::text);
 
     private final SqlType result;
@@ -37,7 +37,9 @@ public enum DialectFunction implements ScalarFunction {
         String text = PostgresqlText.of(
                 value,
                 SqlType.valueOf(((AttributeValue.StringValue) ((Scalar.Constant) operands.get(1)).value()).value()),
-                ValueForm.decimal(scale),
+                operands.size() > 3
+                        ? ValueForm.decimal(scale).array(SqlType.valueOf(Conversions.name(operands.get(3))))
+                        : ValueForm.decimal(scale),
                 arguments::timeZone);
         return text == null ? value : AttributeValue.of(text);
     }

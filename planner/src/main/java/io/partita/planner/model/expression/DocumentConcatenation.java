@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.limit.ValueSize;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -55,7 +56,7 @@ public enum DocumentConcatenation implements ScalarFunction {
         }
         return switch (this) {
             case LIST -> joined(besideList(operands.get(0), left), besideList(operands.get(1), right), arguments);
-            case JSON -> merged(left, right, arguments);
+            case JSON -> merged(Jsonb.member(left), Jsonb.member(right), arguments);
             case BINARY -> bytes(left, right, arguments);
         };
     }

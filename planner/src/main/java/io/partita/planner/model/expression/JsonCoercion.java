@@ -2,18 +2,23 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Conversions between JSON values and their text, which the binder adds. They change only strings. */
+/** Conversions between JSON values and their text, which the binder adds.  */
 public enum JsonCoercion implements ScalarFunction {
     /** Reads JSON text. Text that is not JSON stays a string. */
     VALUE,
     /** As VALUE, and refuses malformed text that begins as a map or a list. */
     ASSIGNED,
+    /** Reads JSON text, and refuses other text. JSON's null is {@link Jsonb#NULL}. */
+    JSONB,
+    /** Makes NULL of JSON's null, as maps and lists hold it. */
+    MEMBER,
     /** Gives a string its quotes, so that a conversion of text to JSON returns that string. */
     TEXT;
 
@@ -23,8 +28,13 @@ public enum JsonCoercion implements ScalarFunction {
 
     /** The converted value. */
     public AttributeValue apply(AttributeValue value) {
+        if (this == MEMBER) {
+            return Jsonb.member(value);
+        }
         if (!(value instanceof StringValue text)) {
             return value;
+        } else if (this == JSONB) {
+            return Jsonb.whole(ValueJson.parse(text.value()));
         } else if (this == TEXT) {
             return AttributeValue.of(ValueJson.of(text));
         }

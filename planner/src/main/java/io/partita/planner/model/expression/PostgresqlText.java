@@ -2,6 +2,8 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
@@ -16,7 +18,9 @@ import java.time.temporal.ChronoField;
 import java.time.temporal.Temporal;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Values as PostgreSQL prints them. */
@@ -39,7 +43,14 @@ public final class PostgresqlText {
 
     /** The text of a value in a column of a type, or null if it is the same as in the dialect {@code sql}. */
     public static @Nullable String of(AttributeValue value, SqlType type, ValueForm form, Supplier<ZoneId> zone) {
-        if (value instanceof AttributeValue.NumberValue number) {
+        if (type == SqlType.JSON) {
+            // The caller has given a string its quotes.
+            return value instanceof AttributeValue.StringValue ? null : Jsonb.text(value);
+        } else if (value instanceof AttributeValue.ListValue array && form.element() != null) {
+            return array.elements().stream()
+                    .map(element -> element(element, form, zone))
+                    .collect(Collectors.joining(",", "{", "}"));
+        } else if (value instanceof AttributeValue.NumberValue number) {
             return type == SqlType.DOUBLE
                     ? floating(
                             number.value(),
@@ -56,6 +67,18 @@ public final class PostgresqlText {
         return value instanceof AttributeValue.BooleanValue bool && type == SqlType.BOOLEAN
                 ? (bool.value() ? "t" : "f")
                 : null;
+    }
+
+    private static String element(AttributeValue value, ValueForm array, Supplier<ZoneId> zone) {
+        SqlType type = Objects.requireNonNull(array.element());
+        if (!Truth.isKnown(value)) {
+            return "NULL";
+        } else if (value instanceof AttributeValue.ListValue && type != SqlType.JSON) {
+            return Objects.requireNonNull(of(value, SqlType.LIST, array, zone));
+        }
+        return ArrayText.element(Objects.requireNonNullElseGet(
+                of(value, type == SqlType.ANY ? SqlType.of(value.type()) : type, array.ofElement(), zone),
+                () -> Jsonb.text(value)));
     }
 
     private static String floating(BigDecimal exact, boolean isReal) {

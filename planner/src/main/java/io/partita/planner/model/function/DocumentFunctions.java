@@ -49,8 +49,8 @@ final class DocumentFunctions {
                     "the place of the first equal element from 1, or 0",
                     in -> AttributeValue.of(in.elements(0).indexOf(in.value(1)) + 1L)),
             strict(
-                    "ARRAY_JOIN(list LIST|SET, separator STRING) STRING",
-                    "strings and numbers of it with a separator between them",
+                    "ARRAY_JOIN(list LIST|SET, separator STRING [, absent STRING]) STRING",
+                    "strings and numbers of it with a separator between them, and the third argument for NULL",
                     Elements::joined,
                     "ARRAY_TO_STRING"),
             strict(

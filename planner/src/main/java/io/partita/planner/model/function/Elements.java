@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextLength;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.limit.ValueSize;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Elements {
         StringBuilder joined = new StringBuilder();
         boolean first = true;
         for (AttributeValue element : in.elements(0)) {
-            String text = Concatenation.printed(element);
+            String text = in.has(2) && !Truth.isKnown(element) ? in.text(2) : Concatenation.printed(element);
             if (text != null) {
                 joined.append(first ? "" : in.text(1)).append(text);
                 TextLength.require(joined.length());
@@ -114,12 +115,12 @@ final class Elements {
         return new TreeMap<>(((MapValue) in.value(0)).entries());
     }
 
-    private static AttributeValue list(List<AttributeValue> elements) {
+    static AttributeValue list(List<AttributeValue> elements) {
         requireSize(elements.size());
         return ValueSize.checked(AttributeValue.of(elements));
     }
 
-    private static void requireSize(int size) {
+    static void requireSize(int size) {
         if (size > MOST) {
             throw new QueryException(
                     QueryErrorCode.VALUE_TOO_LARGE,

@@ -19,6 +19,8 @@ public final class FunctionLibrary {
                     NumberFunctions.ALL,
                     TimeFunctions.ALL,
                     DocumentFunctions.ALL,
+                    ArrayFunctions.ALL,
+                    JsonFunctions.ALL,
                     ConditionFunctions.ALL)
             .flatMap(List::stream)
             .toList();

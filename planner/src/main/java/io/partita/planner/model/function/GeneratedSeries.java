@@ -31,7 +31,7 @@ public enum GeneratedSeries implements ScalarFunction {
 
     /** Whether a function of this name makes rows. */
     public static boolean makesRows(String name) {
-        return name.equalsIgnoreCase(NAME) || name.equalsIgnoreCase("UNNEST");
+        return name.equalsIgnoreCase(NAME) || name.equalsIgnoreCase("UNNEST") || RowFunction.find(name) != null;
     }
 
     @Override

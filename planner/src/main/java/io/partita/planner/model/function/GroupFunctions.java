@@ -20,6 +20,9 @@ final class GroupFunctions {
             aggregate("EVERY(condition BOOLEAN) BOOLEAN", "whether all are true"),
             aggregate("GROUPING(key ANY, ...) BIGINT", "a bit for each key, set where the grouping set leaves it out"),
             aggregate("JSON_AGG(value ANY [ORDER BY ...]) LIST", "as ARRAY_AGG"),
+            aggregate("JSONB_AGG(value ANY [ORDER BY ...]) JSON", "a JSON array of all values"),
+            aggregate("JSONB_OBJECT_AGG(key ANY, value ANY) JSON", "a JSON object of all keys and values"),
+            aggregate("JSON_OBJECT_AGG(key ANY, value ANY) JSON", "as JSONB_OBJECT_AGG"),
             aggregate(
                     "LISTAGG(text STRING|NUMBER [, separator STRING]) STRING",
                     "the concatenation of the texts, by WITHIN GROUP (ORDER BY ...)"),

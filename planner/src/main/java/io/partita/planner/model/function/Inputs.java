@@ -1,10 +1,13 @@
 package io.partita.planner.model.function;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Moments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.interval.Interval;
 import java.math.BigDecimal;
@@ -13,6 +16,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The arguments of one call, known and of the types that the signature declares, by their places from 0. */
 final class Inputs {
@@ -92,5 +96,20 @@ final class Inputs {
     /** See {@link Arguments#spend}. */
     void spend(long steps) {
         arguments.spend(steps);
+    }
+
+    /** Only a lenient function gets NULL. */
+    boolean isNull(int place) {
+        return values[place].type() == AttributeType.NULL;
+    }
+
+    /** The arguments from a place on. */
+    List<AttributeValue> from(int place) {
+        return List.of(values).subList(place, values.length);
+    }
+
+    @Nullable
+    AttributeValue evaluate(Scalar constant) {
+        return constant.evaluate(Row.EMPTY, arguments);
     }
 }

@@ -8,9 +8,11 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +41,25 @@ public final class LibraryFunction implements ScalarFunction {
     static LibraryFunction strict(Signature signature, Body body) {
         return new LibraryFunction(
                 signature, (operands, row, arguments) -> strictly(signature, body, operands, row, arguments), true);
+    }
+
+    /** A function that takes NULL, and MISSING as NULL. */
+    static LibraryFunction lenient(Signature signature, Body body) {
+        return free(signature, (operands, row, arguments) -> {
+            AttributeValue[] values = new AttributeValue[operands.size()];
+            boolean mismatch = false;
+            for (int i = 0; i < values.length; i++) {
+                values[i] = Objects.requireNonNullElse(
+                        operands.get(i).evaluate(row, arguments), AttributeValue.nullValue());
+                mismatch |= Truth.isKnown(values[i]) && !signature.parameter(i).accepts(values[i].type());
+                arguments.spend(length(values[i]));
+            }
+            if (mismatch) {
+                reportMismatches(signature, operands, values, row, arguments);
+                return null;
+            }
+            return body.of(new Inputs(arguments, values));
+        });
     }
 
     @Override
@@ -119,6 +140,9 @@ public final class LibraryFunction implements ScalarFunction {
     private static void reportMismatches(
             Signature signature, List<Scalar> operands, AttributeValue[] values, Row row, Arguments arguments) {
         for (int i = 0; i < values.length; i++) {
+            if (!Truth.isKnown(values[i])) {
+                continue;
+            }
             Parameter parameter = signature.parameter(i);
             if (!parameter.accepts(values[i].type()) && operands.get(i).isConstant()) {
                 throw new QueryException(

@@ -27,6 +27,12 @@ public record NamedFunction(
         return new NamedFunction(theme, read, List.of(aliases), description, LibraryFunction.strict(read, body));
     }
 
+    /** A function that takes NULL among its arguments. */
+    static NamedFunction lenient(Theme theme, String signature, String description, Body body) {
+        Signature read = Signature.of(signature);
+        return new NamedFunction(theme, read, List.of(), description, LibraryFunction.lenient(read, body));
+    }
+
     /** A function that looks at its arguments itself. */
     static NamedFunction free(Theme theme, String signature, String description, FreeBody body, String... aliases) {
         Signature read = Signature.of(signature);

@@ -48,6 +48,8 @@ final class NumberFunctions {
             bits("BITAND", "the bits that both integers have", (a, b) -> a & b),
             bits("BITOR", "the bits that either integer has", (a, b) -> a | b),
             bits("BITXOR", "the bits that just one of the integers has", (a, b) -> a ^ b),
+            bits("SHIFT_LEFT", "`<<`: the 64 bits of the integer, moved to the left", (a, b) -> a << b),
+            bits("SHIFT_RIGHT", "`>>`: the same to the right, with its sign", (a, b) -> a >> b),
             exact(
                     "BITNOT",
                     "the integer with all bits inverted, in two's complement",

@@ -30,7 +30,7 @@ public record Parameter(String name, String type, Set<AttributeType> accepted) {
     /** A date or time is ISO-8601 text, or a number that counts seconds or milliseconds. */
     private static Set<AttributeType> acceptedBy(String type) {
         return switch (type) {
-            case "ANY", "T" -> ALL;
+            case "ANY", "T", "JSON" -> ALL;
             case "SET" -> EnumSet.of(AttributeType.SS, AttributeType.NS, AttributeType.BS);
             case "UNIT" -> EnumSet.of(AttributeType.S);
             case "TIMESTAMP" -> EnumSet.of(AttributeType.S, AttributeType.N);
@@ -73,5 +73,19 @@ public record Parameter(String name, String type, Set<AttributeType> accepted) {
             case "UNIT" -> SqlType.STRING;
             default -> SqlType.ANY;
         };
+    }
+
+    /** Whether every value of a type is what it takes. */
+    public boolean surelyIs(SqlType given) {
+        return given.stored() != null && mayBe(given);
+    }
+
+    public boolean isArray() {
+        return type.equals("LIST") || type.equals("LIST|SET");
+    }
+
+    /** Whether it has the type of the elements of the arrays beside it. */
+    public boolean isElement() {
+        return name.endsWith("element");
     }
 }

@@ -13,6 +13,12 @@ public enum Meaning {
     LIKE_BACKSLASH,
     /** The first element of an array has the number 1. */
     ARRAYS_FROM_ONE,
+    /** The elements of an array have its declared type. */
+    TYPED_ARRAYS,
+    /** An arrow gives JSON, and JSON's null is not NULL. */
+    JSON_VALUES,
+    /** TO_JSON, ARRAY_POSITION and other functions that both dialects have give PostgreSQL's results. */
+    DOCUMENT_FUNCTIONS,
     /** Values have PostgreSQL's text, and NUMERIC keeps its scale. */
     POSTGRESQL_TEXT,
     /** A SQL table has only the columns that it declares. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.ColumnDefinition.Nullability;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The declared type of a column. Unless writes keep the declaration, its lengths and ranges are documentation only.
@@ -49,5 +50,32 @@ public record DeclaredType(String text, boolean isKept, boolean isRequired) {
             }
         }
         return arguments;
+    }
+
+    /**
+     * The text of an array. Older drivers pass over what stands in its parentheses.
+     *
+     * @param isTyped whether writes convert the elements of a list, and not only those of a text
+     */
+    public static String array(String element, boolean isTyped) {
+        return (isTyped ? "ARRAY(" : "LIST(") + element + ")";
+    }
+
+    /** The type of the elements of an array, or null. */
+    public @Nullable DeclaredType element() {
+        boolean hasOne = (text.startsWith("ARRAY(") || text.startsWith("LIST("))
+                && text.endsWith(")")
+                && arguments().isEmpty();
+        return hasOne ? of(text.substring(text.indexOf('(') + 1, text.length() - 1)) : null;
+    }
+
+    public boolean isTypedArray() {
+        return text.startsWith("ARRAY(") && element() != null;
+    }
+
+    /** The type as statements and messages spell it. */
+    public String shown() {
+        DeclaredType element = element();
+        return element == null ? text : isTypedArray() ? element.text() + "[]" : name();
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.type;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.table.ColumnDefinition;
 import java.util.Map;
 import java.util.Objects;
@@ -104,5 +105,10 @@ public final class TypeNames {
 
     private static boolean isJson(String name) {
         return name.equals("JSON") || name.equals("JSONB");
+    }
+
+    /** The type of the elements of a declared array. */
+    public static SqlType ofElement(DeclaredType element) {
+        return ofColumn(new ColumnDefinition("", AttributeType.NULL, element.text()), true);
     }
 }

@@ -10,8 +10,13 @@ import org.jspecify.annotations.Nullable;
  * @param type INTEGER, BIGINT, NUMBER, STRING, or DOUBLE for a REAL; ANY if nothing is known
  * @param size the fewest digits after the point, or characters
  * @param enumType of the value or of its elements, or null
+ * @param element the type of the elements of a SQL array, which the other components then describe; null for any other value
  */
-public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
+public record ValueForm(
+        SqlType type,
+        int size,
+        @Nullable EnumType enumType,
+        @Nullable SqlType element) {
     public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
@@ -22,16 +27,29 @@ public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
     private static final int LARGEST_SCALE = 130;
 
     public ValueForm(SqlType type, int size) {
-        this(type, size, null);
+        this(type, size, null, null);
     }
 
     public static ValueForm of(EnumType type) {
-        return new ValueForm(SqlType.ANY, 0, type);
+        return new ValueForm(SqlType.ANY, 0, type, null);
     }
 
-    /** The form of a list of such values, or of an element of such a list. */
-    public ValueForm nested() {
-        return enumType == null ? NONE : this;
+    /** The form of an array of such values. An array of arrays has the same elements. */
+    public ValueForm array(SqlType elements) {
+        return element == null
+                ? new ValueForm(
+                        type,
+                        size,
+                        enumType,
+                        elements == SqlType.LIST || elements == SqlType.MAP ? SqlType.ANY : elements)
+                : this;
+    }
+
+    /** The form of an element of such an array. */
+    public ValueForm ofElement() {
+        return element == null
+                ? NONE
+                : type == SqlType.ANY && enumType == null ? of(element) : new ValueForm(type, size, enumType, null);
     }
 
     public static ValueForm decimal(int scale) {
@@ -45,6 +63,12 @@ public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
 
     /** The form of a declared column. */
     public static ValueForm of(SqlType type, String declaration) {
+        DeclaredType element =
+                type == SqlType.LIST ? DeclaredType.of(declaration).element() : null;
+        if (element != null) {
+            SqlType elements = TypeNames.ofElement(element);
+            return of(elements, element.text()).array(elements);
+        }
         if (type == SqlType.DOUBLE) {
             return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
         } else if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
@@ -72,6 +96,8 @@ public record ValueForm(SqlType type, int size, @Nullable EnumType enumType) {
     public ValueForm beside(ValueForm other) {
         if (equals(other)) {
             return this;
+        } else if (element != null || other.element != null) {
+            return element == null || (element == SqlType.ANY && other.element != null) ? other : this;
         } else if (enumType != null || other.enumType != null) {
             return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
         } else if (isWhole() && other.isWhole()) {

@@ -17,7 +17,10 @@ final class Databases implements AutoCloseable {
     private final Connection ours;
     private final Connection reference;
 
-    private Databases(List<RandomTable> tables, Connection ours, Connection reference) {
+    private final String dialect;
+
+    private Databases(List<RandomTable> tables, Connection ours, Connection reference, String dialect) {
+        this.dialect = dialect;
         this.tables = tables;
         this.ours = ours;
         this.reference = reference;
@@ -27,13 +30,15 @@ final class Databases implements AutoCloseable {
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
         int hash = tables.get(0).ours().hashCode();
-        Connection ours = filled(tables, (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0));
+        Connection ours = filled(
+                tables,
+                (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0) + "&dialect=" + judge.dialect());
         for (RandomTable table : tables) {
 
             execute(reference, List.of(table.definition(judge)));
             execute(reference, table.referenceInserts());
         }
-        return new Databases(tables, ours, reference);
+        return new Databases(tables, ours, reference, judge.dialect());
     }
 
     private static Connection filled(List<RandomTable> tables, String properties) throws SQLException {
@@ -48,7 +53,7 @@ final class Databases implements AutoCloseable {
 
     /** A copy of our tables, with the usual memory. */
     Connection connectWithRoom() throws SQLException {
-        return filled(tables, "");
+        return filled(tables, "&dialect=" + dialect);
     }
 
     static void execute(Connection connection, List<String> statements) throws SQLException {

@@ -12,12 +12,24 @@ final class PostgreSql implements Reference, AutoCloseable {
 
     private final PostgreSqlServer server;
 
-    private PostgreSql(PostgreSqlServer server) {
+    private final String dialect;
+
+    private PostgreSql(PostgreSqlServer server, String dialect) {
+        this.dialect = dialect;
         this.server = server;
     }
 
     static PostgreSql start() throws IOException {
-        return new PostgreSql(PostgreSqlServer.start());
+        return start("sql");
+    }
+
+    static PostgreSql start(String dialect) throws IOException {
+        return new PostgreSql(PostgreSqlServer.start(), dialect);
+    }
+
+    @Override
+    public String dialect() {
+        return dialect;
     }
 
     @Override

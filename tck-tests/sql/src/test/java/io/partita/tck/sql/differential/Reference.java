@@ -19,4 +19,9 @@ interface Reference {
     default List<Kind> kinds() {
         return isWhole() ? List.of(Kind.values()) : List.of(Kind.NUMBER, Kind.STRING, Kind.BOOLEAN);
     }
+
+    /** The dialect in which Partita is asked beside it. */
+    default String dialect() {
+        return "sql";
+    }
 }

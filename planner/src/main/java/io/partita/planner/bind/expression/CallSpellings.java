@@ -1,0 +1,112 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.session.Meaning;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites the calls that stand for other calls: by the dialect, by the number of arguments, or as an aggregate of JSON. */
+record CallSpellings(Binding binding, @Nullable Scope scope) {
+    private static final Map<String, String> OF_POSTGRESQL = Map.of(
+            "TO_JSON",
+            "TO_JSONB",
+            "JSON_BUILD_OBJECT",
+            "JSONB_BUILD_OBJECT",
+            "JSON_BUILD_ARRAY",
+            "JSONB_BUILD_ARRAY",
+            "JSON_ARRAY_LENGTH",
+            "JSONB_ARRAY_LENGTH",
+            "JSON_AGG",
+            "JSONB_AGG",
+            "ARRAY_POSITION",
+            "ARRAY_INDEX");
+
+    FunctionCall meant(FunctionCall call) {
+        String written = call.name().text().toUpperCase(Locale.ROOT);
+        String name = binding.has(Meaning.DOCUMENT_FUNCTIONS) ? OF_POSTGRESQL.getOrDefault(written, written) : written;
+        List<Expression> arguments = call.arguments();
+        boolean hasTwo = arguments.size() == 2;
+        return switch (name) {
+            case "ARRAY_LENGTH" -> hasTwo ? as(call, "ARRAY_UPPER", arguments) : call;
+            case "TO_JSONB", "ROW_TO_JSON", "JSONB_BUILD_OBJECT", "JSONB_BUILD_ARRAY" ->
+                as(call, name, withRows(arguments));
+            case "JSONB_AGG" ->
+                arguments.size() == 1 ? of("TO_JSONB", as(call, "ARRAY_AGG", withRows(arguments))) : call;
+            case "JSONB_OBJECT_AGG", "JSON_OBJECT_AGG" ->
+                hasTwo
+                        ? of(
+                                "JSONB_OBJECT",
+                                as(
+                                        call,
+                                        "ARRAY_AGG",
+                                        List.of(of("JSONB_BUILD_ARRAY", arguments.get(0), arguments.get(1)))))
+                        : call;
+            default -> name.equals(written) ? call : as(call, name, arguments);
+        };
+    }
+
+    private List<Expression> withRows(List<Expression> arguments) {
+        return arguments.stream().map(this::orRow).toList();
+    }
+
+    /** The name of a SQL table stands for all its columns, also those that an item lacks. */
+    private Expression orRow(Expression argument) {
+        SqlTable table = (scope != null
+                        && argument instanceof PathExpression path
+                        && path.steps().isEmpty())
+                ? scope.tableCalled(path.root())
+                : null;
+        if (table == null || !table.isSqlTable()) {
+            return argument;
+        }
+        Position at = argument.position();
+        Function<String, Expression> column = name -> new PathExpression(
+                ((PathExpression) argument).root(),
+                List.of(new NameStep(new Identifier(name, true, at), Position.NONE)),
+                at);
+        Expression none = new Expression.NullLiteral(at);
+        Expression row = new Expression.MapLiteral(
+                table.columns().stream()
+                        .map(each -> new Expression.MapEntry(
+                                each.name(), of("COALESCE", column.apply(each.name()), none), at))
+                        .toList(),
+                at);
+        // An outer join may have found no row.
+        return table.primaryKey().stream()
+                .filter(key -> table.column(key).isPresent())
+                .findFirst()
+                .map(key -> new Expression.Is(column.apply(key), Expression.IsState.NULL, true, at))
+                .<Expression>map(isThere -> new Expression.Case(
+                        Optional.empty(), List.of(new Expression.When(isThere, row, at)), Optional.empty(), at))
+                .orElse(row);
+    }
+
+    private static FunctionCall of(String name, Expression... arguments) {
+        Position at = arguments[0].position();
+        return FunctionCall.of(new Identifier(name, false, at), List.of(arguments), at);
+    }
+
+    private static FunctionCall as(FunctionCall call, String name, List<Expression> arguments) {
+        return new FunctionCall(
+                new Identifier(name, false, call.name().position()),
+                call.distinct(),
+                call.star(),
+                arguments,
+                call.withinGroup(),
+                call.filter(),
+                call.over(),
+                call.ignoresNulls(),
+                call.position());
+    }
+}

@@ -1,0 +1,122 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Arrows;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.IndexStep;
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Expression.PathStep;
+import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueJson;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Arrows and subscripts as PostgreSQL reads them. Paths into other values than JSON and SQL's arrays stay those of PartiQL. */
+record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
+    /** Binds a path, steps or the cast that is part of an arrow. Returns null if the dialect makes no difference. */
+    @Nullable
+    Scalar bind(Expression written) {
+        if (written instanceof FunctionCall call
+                && call.name().text().equals("SUBSCRIPT")
+                && call.arguments().size() >= 2
+                && call.arguments().size() <= 3) {
+            return computed(call);
+        } else if (!expressions.binding().has(Meaning.JSON_VALUES)) {
+            return null;
+        } else if (written instanceof Expression.Cast cast) {
+            return Arrows.isOfKey(cast)
+                    ? expressions.bind(cast.operand())
+                    : Arrows.isText(cast) ? text(expressions.bind(cast.operand())) : null;
+        } else if (written instanceof Expression.StepInto into) {
+            if (into.base() instanceof StringLiteral || into.base() instanceof Expression.NumberLiteral) {
+                throw BindingRefusals.invalid(
+                        "an arrow applies to the value directly before it; write (a - 'b') -> 'c' or '{}'::jsonb -> 'c'",
+                        into.position());
+            }
+            return steps(expressions.bind(into.base()), into.steps());
+        }
+        return expressions.orArray(written) instanceof PathExpression path ? path(path) : null;
+    }
+
+    private @Nullable Scalar path(PathExpression path) {
+        List<PathStep> steps = path.steps();
+        int names = (int) steps.stream().takeWhile(step -> !isOperator(step)).count();
+        if (names == steps.size() || names > 1) {
+            return null;
+        }
+        Scalar base = expressions.bind(new PathExpression(path.root(), steps.subList(0, names), path.position()));
+        return isJson(base) || expressions.isSqlArray(base) ? steps(base, steps.subList(names, steps.size())) : null;
+    }
+
+    private static boolean isOperator(PathStep step) {
+        return step.isSubscript() || Arrows.isArrow(step);
+    }
+
+    private Scalar steps(Scalar base, List<PathStep> steps) {
+        if (steps.size() > ValueJson.MAX_DEPTH) {
+            throw BindingRefusals.invalid(
+                    "a path has at most " + ValueJson.MAX_DEPTH + " steps",
+                    steps.get(0).position());
+        }
+        Scalar value = base;
+        for (PathStep step : steps) {
+            Scalar key = new Scalar.Constant(
+                    step instanceof IndexStep index
+                            ? AttributeValue.of(index.index())
+                            : AttributeValue.of(((NameStep) step).name().text()));
+            if (isOperator(step) && isJson(value)) {
+                value = call("JSONB_GET", List.of(value, key));
+            } else if (step instanceof IndexStep && step.isSubscript() && isArray(value)) {
+                value = ArrayOperator.ELEMENT.of(value, key);
+            } else {
+                value = scope == null ? PathSteps.stepInto(value, List.of(step)) : scope.stepInto(value, List.of(step));
+            }
+        }
+        return value;
+    }
+
+    private static Scalar text(Scalar member) {
+        return (member instanceof Scalar.Call get && get.function().symbol().equals("JSONB_GET"))
+                ? call("JSONB_GET_TEXT", get.operands())
+                : Conversions.castOf(member, SqlType.STRING);
+    }
+
+    /** {@code a[i]} and {@code a[i:j]}. */
+    private Scalar computed(FunctionCall call) {
+        List<Scalar> operands = expressions.bindAll(call.arguments());
+        if (operands.size() == 2 && isJson(operands.get(0))) {
+            return expressions.documents().result(call("JSONB_GET", operands));
+        } else if (!isArray(operands.get(0))) {
+            throw new QueryException(
+                    QueryErrorCode.SYNTAX,
+                    "a subscript is a whole number from 0 or a text, unless it is one of an array in the dialect postgresql; use ELEMENT_AT or ARRAY_SLICE, which count from 1",
+                    call.name().position());
+        }
+        return operands.size() == 2 ? new Scalar.Call(ArrayOperator.ELEMENT, operands) : call("ARRAY_SLICE", operands);
+    }
+
+    private boolean isJson(Scalar value) {
+        return expressions.types().of(value) == SqlType.JSON;
+    }
+
+    private boolean isArray(Scalar value) {
+        return expressions.binding().has(Meaning.ARRAYS_FROM_ONE)
+                && (expressions.isSqlArray(value)
+                        || (value instanceof Scalar.Call call && call.function() == ArrayOperator.ELEMENT));
+    }
+
+    private static Scalar call(String name, List<Scalar> operands) {
+        return new Scalar.Call(FunctionLibrary.get(name).operator(), operands);
+    }
+}
