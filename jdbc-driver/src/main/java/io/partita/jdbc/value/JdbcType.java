@@ -72,15 +72,12 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
     }
 
     private JdbcType named(SqlType type, String declared, TypeMapping mapping) {
-        return mapping.dialect().has(Meaning.POSTGRESQL_METADATA)
-                ? new JdbcType(
-                        PostgresqlType.shortName(type, declared),
-                        isDecimal() ? Types.NUMERIC : code,
-                        javaClass,
-                        precision,
-                        scale,
-                        isIdentity)
-                : this;
+        if (!mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
+            return this;
+        }
+        String shown = PostgresqlType.shortName(type, declared);
+        int shownCode = isDecimal() ? Types.NUMERIC : shown.equals("bpchar") ? Types.CHAR : code;
+        return new JdbcType(shown, shownCode, javaClass, precision, scale, isIdentity);
     }
 
     private static JdbcType standard(SqlType type, TypeMapping mapping) {
