@@ -48,7 +48,7 @@ final class MergedRanges implements Cursor<Item> {
     private final Set<RangeSource> sources = new LinkedHashSet<>();
 
     /** The attribute of the timestamp, or null. */
-    private final @Nullable AttributeReader timestamp;
+    private final @Nullable PlacedAttribute timestamp;
 
     /** A packed timestamp has one spelling, so those of one kind are in order. */
     private final boolean isPacked;
@@ -83,7 +83,7 @@ final class MergedRanges implements Cursor<Item> {
         this.firstPage = firstPage;
         this.arguments = context.arguments();
         String column = order.hasTimestamp() ? timestampOf(path).part().column() : null;
-        this.timestamp = column == null ? null : new AttributeReader(column);
+        this.timestamp = column == null ? null : new PlacedAttribute(column);
         this.isPacked = order.hasTimestamp() && timestampOf(path).isPacked();
         this.memory =
                 new MemoryBound(context.execution(), "to merge ranges", "sort them instead, with the hint NO_INDEX");

@@ -79,7 +79,7 @@ final class RangeReader {
         if (window == null) {
             return read.qualified(items);
         }
-        AttributeReader time = new AttributeReader(window.attribute());
+        PlacedAttribute time = new PlacedAttribute(window.attribute());
         return new QualifiedCursor<>(
                 items, item -> window.surrounds(time.of(item), read.arguments()) || read.isTrue(remainder, item));
     }

@@ -7,12 +7,12 @@ import io.partita.engine.api.item.ShapedItem;
 import org.jspecify.annotations.Nullable;
 
 /** Reads one attribute of many items. Those of a read share one shape, in which it searches the name only once. For one thread. */
-final class AttributeReader {
+final class PlacedAttribute {
     private final String name;
     private @Nullable ItemShape shape;
     private int place;
 
-    AttributeReader(String name) {
+    PlacedAttribute(String name) {
         this.name = name;
     }
 
