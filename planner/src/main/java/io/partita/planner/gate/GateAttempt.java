@@ -121,7 +121,17 @@ final class GateAttempt {
         }
         String prefix = GatedTables.prefix(definition);
         OfPrefix group = prefixes.computeIfAbsent(prefix, OfPrefix::new);
-        SqlTable table = group.find(request.table().substring(prefix.length()));
+        String name = request.table().substring(prefix.length());
+        SqlTable emptied = kind == Kind.INDEPENDENT && request instanceof WriteRequest.Delete
+                ? group.catalog.beingEmptied(name)
+                : null;
+        if (emptied != null) {
+            // With a stream or a history, TRUNCATE deletes row by row, and must not wait for itself. It empties the
+            // guards too.
+            sent.set(place, request.with(emptied.guard(request.options())));
+            return;
+        }
+        SqlTable table = group.find(name);
         if (table == null) {
             return;
         }

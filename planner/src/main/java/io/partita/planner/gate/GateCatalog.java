@@ -104,6 +104,14 @@ final class GateCatalog {
         return table;
     }
 
+    /** The table if TRUNCATE is emptying it, and otherwise null. */
+    @Nullable
+    SqlTable beingEmptied(String name) {
+        SqlTable table = find(name);
+        PendingChange change = table == null ? null : table.rules().change();
+        return change != null && change.steps().truncates() ? table : null;
+    }
+
     /** While a change only waits for its indexes, the record has the final rules already. */
     private static boolean changesRows(SqlTable table) {
         PendingChange change = table.rules().change();
