@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyLoad;
-import io.partita.jdbc.copy.CopyWriter;
+import io.partita.jdbc.copy.CopyOutput;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.DescribedTypes;
@@ -520,7 +520,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
                 throw SqlErrors.of(SqlState.WRONG_KIND_OF_RESULT, "copyOut takes COPY … TO STDOUT");
             }
             try {
-                return new CopyWriter(copy.format(), data)
+                return new CopyOutput(copy.format(), data)
                         .write(rows(prepared(copy.query(), KeyColumns.NONE).query(), NO_PARAMETERS, begun));
             } finally {
                 dropResults();

@@ -1,6 +1,7 @@
 /**
- * COPY: rows as PostgreSQL's text or CSV. {@link io.partita.jdbc.copy.CopyLoad} reads them into a table, and
- * {@link io.partita.jdbc.copy.CopyWriter} writes those of a query.
+ * COPY: rows as PostgreSQL's text or CSV, into a table and out of a query.
+ *
+ * <p>Start at {@link CopyLoad}.
  */
 @NullMarked
 package io.partita.jdbc.copy;

@@ -103,11 +103,6 @@ public final class RulesBinder {
                 table.primaryKey().isEmpty() ? rowIds : null);
     }
 
-    /** Binds an expression over the declared columns of a table, as those of its rules are bound. */
-    public static Scalar expression(String text, SqlTable table, SqlCatalog catalog) {
-        return new RulesBinder(table, catalog).part(text).value();
-    }
-
     static Scalar expression(String text, ColumnScope scope, SqlCatalog catalog) {
         return scope.binder(text, catalog).bind(RuleText.parse(text));
     }

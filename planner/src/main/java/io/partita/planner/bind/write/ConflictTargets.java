@@ -7,12 +7,13 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.OnConflict;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.definition.RulesBinder;
+import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -97,9 +98,10 @@ final class ConflictTargets {
 
     private static ConflictTarget ofExpressions(
             Statement.ConflictOf conflict, List<TableConstraint.Unique> uniques, SqlTable table, SqlCatalog catalog) {
-        Function<Stream<String>, Set<Scalar>> bound =
-                texts -> texts.map(text -> withoutTextCasts(RulesBinder.expression(text, table, catalog)))
-                        .collect(Collectors.toSet());
+        ColumnScope columns = new ColumnScope(table.name(), table.columns(), table::holdsInstants);
+        Function<Stream<String>, Set<Scalar>> bound = texts -> texts.map(
+                        text -> withoutTextCasts(columns.binder(text, catalog).bind(RuleText.parse(text))))
+                .collect(Collectors.toSet());
         Set<Scalar> parts = bound.apply(conflict.parts().stream().map(StatementFormatter::format));
         List<TableConstraint.Unique> matching = uniques.stream()
                 .filter(unique -> parts.equals(bound.apply(unique.parts().stream())))

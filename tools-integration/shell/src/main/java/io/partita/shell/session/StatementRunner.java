@@ -80,11 +80,11 @@ final class StatementRunner {
 
     /** Executes a statement, and returns whether it has rows to show. */
     @FunctionalInterface
-    private interface Call {
+    private interface StatementCall {
         boolean execute(PartitaStatement statement) throws SQLException;
     }
 
-    private boolean run(String text, String place, Call call) {
+    private boolean run(String text, String place, StatementCall call) {
         long start = nanoseconds.getAsLong();
         try (Statement statement = connection.createStatement()) {
             running = statement;
@@ -109,7 +109,7 @@ final class StatementRunner {
         }
     }
 
-    private static boolean execute(PartitaStatement statement, Call call) throws SQLException {
+    private static boolean execute(PartitaStatement statement, StatementCall call) throws SQLException {
         try (StatementProgress progress = new StatementProgress()) {
             statement.setProgressListener(progress);
             return call.execute(statement);

@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the data of COPY TO. */
-public record CopyWriter(CopyFormat format, Writer output) {
+public record CopyOutput(CopyFormat format, Writer output) {
     /** Writes the rows as they are read, and returns their number. */
     public long write(ResultSet rows) throws SQLException {
         List<String> columns = new ArrayList<>();
