@@ -127,11 +127,35 @@ final class ForeignSpellings {
             if (isDefinition || !mayBePath) {
                 dropped.set(bracket - 1);
             }
-        } else if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET
-                && (endsType(before) || isUserType(bracket - 1, isDefinition))) {
+        } else if (beginsDimensions(bracket, isDefinition)) {
+            int end = afterDimension(bracket);
+            while (isDefinition && afterDimension(end) > end) {
+                end = afterDimension(end);
+            }
             tokens.setType(bracket, PartitaLexer.ARRAY_BRACKETS);
-            dropped.set(bracket + 1);
+            dropped.set(bracket + 1, end);
         }
+    }
+
+    /** The place after {@code []} or {@code [3]}, or else the given one. As in PostgreSQL, declared dimensions bind no value. */
+    private int afterDimension(int at) {
+        int close = isIndex(at + 1) ? at + 2 : at + 1;
+        return tokens.type(at) == PartitaLexer.LBRACKET && tokens.type(close) == PartitaLexer.RBRACKET ? close + 1 : at;
+    }
+
+    /** A length counts only after the name and the type of a column; elsewhere it is a subscript. */
+    private boolean beginsDimensions(int bracket, boolean isDefinition) {
+        int before = tokens.type(bracket - 1);
+        if (tokens.type(bracket + 1) == PartitaLexer.RBRACKET) {
+            return endsType(before) || isUserType(bracket - 1, isDefinition);
+        }
+        int beforeColumn = tokens.type(bracket - 3);
+        return isDefinition
+                && afterDimension(bracket) > bracket
+                && endsType(before)
+                && before != PartitaLexer.RPAREN
+                && tokens.type(bracket - 2) == PartitaLexer.IDENTIFIER
+                && (beforeColumn == PartitaLexer.COMMA || BEFORE_COLUMN.contains(beforeColumn));
     }
 
     private boolean followsCast(int at) {

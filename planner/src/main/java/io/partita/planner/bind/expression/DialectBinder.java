@@ -8,8 +8,10 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
@@ -142,7 +144,9 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
     }
 
     private static boolean areAlike(Scalar left, Scalar right) {
-        if (left instanceof Scalar.Call one && right instanceof Scalar.Call two) {
+        if (left instanceof Scalar.Constant json && json.type() == SqlType.JSON && right.isConstant()) {
+            return json.value().equals(right.evaluate(Row.EMPTY, Arguments.NONE));
+        } else if (left instanceof Scalar.Call one && right instanceof Scalar.Call two) {
             return one.function().symbol().equals(two.function().symbol())
                     && one.operands().size() == two.operands().size()
                     && IntStream.range(0, one.operands().size())

@@ -125,8 +125,9 @@ public final class ScalarTypes {
         SqlType fixed = call.function().resultType();
         if (call.function() == IntervalOperator.SHIFT_TIMESTAMP) {
             return TimestampTypes.madeOf(call.operands().get(0), this);
+
         } else if (call.function() == ArrayOperator.ELEMENT) {
-            return elementType(call.operands().get(0));
+            return castTarget(call);
         } else if (fixed != null) {
             return fixed;
         } else if (call.function() instanceof SourceName || call.function() == TypedText.CHAR) {
@@ -187,12 +188,5 @@ public final class ScalarTypes {
                         && scope.written(column) instanceof PathExpression path
                 ? new SourceName(Objects.requireNonNullElse(attribute(column), ColumnLabels.of(path))).around(column)
                 : scalar;
-    }
-
-    /** The further subscripts of an array of several dimensions have the type of the first. */
-    private SqlType elementType(Scalar array) {
-        return array instanceof Scalar.Call inner && inner.function() == ArrayOperator.ELEMENT
-                ? of(inner)
-                : Objects.requireNonNullElse(forms().of(array).element(), SqlType.ANY);
     }
 }

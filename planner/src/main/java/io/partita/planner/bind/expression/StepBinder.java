@@ -78,7 +78,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             if (isOperator(step) && isJson(value)) {
                 value = call("JSONB_GET", List.of(value, key));
             } else if (step instanceof IndexStep && step.isSubscript() && isArray(value)) {
-                value = ArrayOperator.ELEMENT.of(value, key);
+                value = element(value, key);
             } else {
                 value = scope == null ? PathSteps.stepInto(value, List.of(step)) : scope.stepInto(value, List.of(step));
             }
@@ -103,7 +103,19 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                     "a subscript is a whole number from 0 or a text, unless it is one of an array in the dialect postgresql; use ELEMENT_AT or ARRAY_SLICE, which count from 1",
                     call.name().position());
         }
-        return operands.size() == 2 ? new Scalar.Call(ArrayOperator.ELEMENT, operands) : call("ARRAY_SLICE", operands);
+        return operands.size() == 2 ? element(operands.get(0), operands.get(1)) : call("ARRAY_SLICE", operands);
+    }
+
+    /** The further subscripts of an array of several dimensions have the type of the first. */
+    private Scalar element(Scalar array, Scalar place) {
+        SqlType type = isElement(array)
+                ? expressions.types().of(array)
+                : expressions.documents().elementType(array);
+        return ArrayOperator.ELEMENT.of(array, DocumentOperands.name(type), place);
+    }
+
+    private static boolean isElement(Scalar value) {
+        return value instanceof Scalar.Call call && call.function() == ArrayOperator.ELEMENT;
     }
 
     private boolean isJson(Scalar value) {
@@ -112,8 +124,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
 
     private boolean isArray(Scalar value) {
         return expressions.binding().has(Meaning.ARRAYS_FROM_ONE)
-                && (expressions.isSqlArray(value)
-                        || (value instanceof Scalar.Call call && call.function() == ArrayOperator.ELEMENT));
+                && (expressions.isSqlArray(value) || isElement(value));
     }
 
     private static Scalar call(String name, List<Scalar> operands) {

@@ -19,7 +19,6 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
-import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
@@ -236,8 +235,8 @@ final class LateralBinder {
     private Scalar output(ElementSource source, int place) {
         Scalar value = source.columns().size() == 1
                 ? BoundRelation.Unnested.ELEMENT
-                : ArrayOperator.ELEMENT.of(
-                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place + 1L)));
+                : nullWithoutRow(ScalarFunctions.STEP.of(
+                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place))));
         return source.columns().get(place).type() == SqlType.JSON
                 ? expressions.documents().result(value)
                 : value;

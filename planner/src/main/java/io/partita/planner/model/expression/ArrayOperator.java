@@ -20,7 +20,7 @@ public enum ArrayOperator implements ScalarFunction {
     READ,
     /** As READ, and casts the elements of a list too. */
     CAST,
-    /** The element at a place from 1, or NULL. */
+    /** An element, or NULL. The further operands are the name of its type, and its place from 1. */
     ELEMENT,
     /** The elements of all dimensions. */
     FLATTEN,
@@ -50,7 +50,7 @@ public enum ArrayOperator implements ScalarFunction {
         arguments.spend(array instanceof ListValue list ? list.elements().size() : 1);
         return switch (this) {
             case READ, CAST -> converted(array, operands, arguments);
-            case ELEMENT -> element(array, operands.get(1).evaluate(row, arguments), arguments);
+            case ELEMENT -> element(array, operands.get(2).evaluate(row, arguments), arguments);
             case FLATTEN -> AttributeValue.of(leaves(array));
             case OF_ROWS ->
                 AttributeValue.of(Spread.elements(array).stream()
