@@ -23,6 +23,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -32,10 +33,12 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Executor;
@@ -56,6 +59,9 @@ final class SessionConnection extends TransactedConnection {
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
+
+    /** The time-out of SET lock_timeout that the options have, or null. */
+    private volatile @Nullable Duration lockTimeout;
 
     SessionConnection(ConnectionUrl url, StoreLease store, QueryEngine engine, LongSupplier nanoClock) {
         super(
@@ -93,6 +99,12 @@ final class SessionConnection extends TransactedConnection {
 
     /** The options for a statement that begins in this zone. The default zone of the JVM may have changed since the last one. */
     SessionOptions optionsIn(ZoneId zone) {
+        Duration wanted = transactions().lockTimeout();
+        if (!Objects.equals(wanted, lockTimeout)) {
+            TransactionOptions given = settings.options().transactions();
+            options = options.withTransactions(wanted == null ? given : given.withLockTimeout(wanted));
+            lockTimeout = wanted;
+        }
         if (options.in(zone).isInUtc() != options.isInUtc()) {
             options = options.in(zone);
         }
@@ -283,6 +295,7 @@ final class SessionConnection extends TransactedConnection {
         }
         ConnectionSettings changed = settings.with(property, value);
         settings = changed;
+        lockTimeout = null;
         options = changed.options().in(changed.timeZone());
         if (property == ConnectionProperty.READ_ONLY) {
             setReadOnly(changed.is(property));

@@ -8,6 +8,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.lock.ConnectionLocks;
 import io.partita.planner.execute.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -22,6 +23,7 @@ import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import java.sql.SQLException;
 import java.sql.Savepoint;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,7 @@ final class SessionTransactions {
     private final SqlSession session;
     private final QueryEngine engine;
     private final StoreTarget target;
+    private final ConnectionLocks advisoryLocks;
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean autoCommit = true;
@@ -56,6 +59,11 @@ final class SessionTransactions {
 
     /** That of SET LOCAL TIME ZONE. */
     private volatile @Nullable ZoneId localZone;
+
+    /** Those of SET lock_timeout, without and with LOCAL. */
+    private volatile @Nullable Duration lockTimeout;
+
+    private volatile Plan.@Nullable SettingLockTimeout localLockTimeout;
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -83,6 +91,7 @@ final class SessionTransactions {
     SessionTransactions(SqlSession session, QueryEngine engine, StoreTarget target, LongSupplier nanoClock) {
         this.session = session;
         this.engine = engine;
+        this.advisoryLocks = engine.connectionLocks();
         this.target = target;
         this.nanoClock = nanoClock;
     }
@@ -105,6 +114,17 @@ final class SessionTransactions {
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             return new Outcome.Done();
+        } else if (plan instanceof Plan.SettingLockTimeout setting) {
+            set(setting, execution);
+            return new Outcome.Done();
+        } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
+            throw SqlErrors.of(
+                    SqlState.NO_TRANSACTION,
+                    "LOCK TABLE holds until the end of a transaction: turn autocommit off, or BEGIN one");
+        } else if (plan instanceof Plan.AdvisoryLocking advisory && !advisory.isOfTransaction()) {
+            // The driver holds these, so that they stay when the connection moves to another node.
+            execution.holdLocksIn(advisoryLocks);
+            return query.execute(parameters, execution);
         } else if (plan instanceof Plan.WithoutEffect) {
             return query.execute(parameters, execution);
         } else if (isDefinition(plan)) {
@@ -210,6 +230,27 @@ final class SessionTransactions {
         }
         localZone = zone;
         return true;
+    }
+
+    private void set(Plan.SettingLockTimeout setting, Execution execution) {
+        if (!setting.endsWithTransaction()) {
+            lockTimeout = setting.timeout();
+            localLockTimeout = null;
+        } else if (isInProgress()) {
+            begun();
+            localLockTimeout = setting;
+        } else {
+            execution.warn(new Warning(
+                    Warning.WITHOUT_EFFECT,
+                    "SET LOCAL has no effect outside a transaction; BEGIN one first, or leave out LOCAL"));
+        }
+    }
+
+    /** What SET lock_timeout has said, or null. */
+    @Nullable
+    Duration lockTimeout() {
+        Plan.SettingLockTimeout local = localLockTimeout;
+        return local == null ? lockTimeout : local.timeout();
     }
 
     /** Sets what says whether the connection is read-only. */
@@ -333,6 +374,7 @@ final class SessionTransactions {
             Current ending = current;
             current = null;
             localZone = null;
+            localLockTimeout = null;
             if (ending != null) {
                 SessionCommit commit =
                         ending.transaction().end(UUID.randomUUID().toString());
@@ -380,6 +422,7 @@ final class SessionTransactions {
             Current ending = current;
             current = null;
             localZone = null;
+            localLockTimeout = null;
             if (ending != null) {
                 ending.transaction().discard();
             }
@@ -394,6 +437,7 @@ final class SessionTransactions {
         try {
             isClosed = true;
             rollback();
+            advisoryLocks.close();
             session.close();
         } finally {
             lock.unlock();

@@ -225,6 +225,18 @@ final class StatementDispatch {
                                 .addIf(set.names().isEmpty(), "ALL")
                                 .list(set.names(), f.sql::name)
                                 .add(set.defers() ? " DEFERRED" : " IMMEDIATE"))
+                .on(
+                        Statement.LockTables.class,
+                        (f, lock) -> f.sql.add("LOCK TABLE ")
+                                .list(lock.tables(), f.sql::name)
+                                .add(" IN " + lock.mode() + " MODE")
+                                .addIf(!lock.waits(), " NOWAIT"))
+                .on(
+                        Statement.SetLockTimeout.class,
+                        (f, set) -> f.sql.add("SET ")
+                                .addIf(set.endsWithTransaction(), "LOCAL ")
+                                .add("lock_timeout = "
+                                        + set.millis().map(String::valueOf).orElse("DEFAULT")))
                 .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
                 .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))
                 .on(Savepoint.class, (f, savepoint) -> f.sql.add("SAVEPOINT ").name(savepoint.name()))
@@ -246,7 +258,7 @@ final class StatementDispatch {
 
     private void locking(Statement.LockingQuery locking) {
         formatters.queries().query(locking.query());
-        sql.add(locking.exclusive() ? " FOR UPDATE" : " FOR SHARE");
+        sql.add(locking.keepsKeys() ? " FOR NO KEY UPDATE" : locking.exclusive() ? " FOR UPDATE" : " FOR SHARE");
         for (int i = 0; i < locking.tables().size(); i++) {
             sql.add(i == 0 ? " OF " : ", ").name(locking.tables().get(i));
         }

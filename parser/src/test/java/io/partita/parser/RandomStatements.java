@@ -156,9 +156,12 @@ final class RandomStatements {
 
     private Statement locking() {
         boolean skips = dice.chance(30);
+
+        boolean isExclusive = dice.chance(50);
         return new Statement.LockingQuery(
                 queries.query(DEPTH),
-                dice.chance(50),
+                isExclusive,
+                isExclusive && dice.chance(50),
                 dice.chance(50) ? List.of() : List.of(dice.name(), dice.name()),
                 dice.maybe(skips ? 0 : 50, () -> dice.number(3)),
                 skips,
@@ -532,7 +535,7 @@ final class RandomStatements {
                         : new ShowFunctions(dice.maybe(50, dice::text), NONE);
             case 1 -> new ShowIndexes(dice.maybe(50, dice::name), NONE);
             case 2 -> new ShowCreateTable(dice.name(), NONE);
-            case 3 -> new Describe(dice.name(), NONE);
+            case 3 -> dice.chance(50) ? new Describe(dice.name(), NONE) : ofLocks();
             case 4 ->
                 new Begin(dice.chance(50), dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())), NONE);
             case 5 -> dice.chance(50) ? new Commit(NONE) : setTransaction();
@@ -555,5 +558,11 @@ final class RandomStatements {
         return dice.chance(50)
                 ? new Statement.RenameView(dice.chance(30), dice.name(), dice.name(), NONE)
                 : new Statement.RenameSequence(dice.chance(30), dice.name(), dice.name(), NONE);
+    }
+
+    private Statement ofLocks() {
+        return dice.chance(50)
+                ? new Statement.SetLockTimeout(dice.maybe(50, () -> 250L), dice.chance(50), NONE)
+                : new Statement.LockTables(List.of(dice.name(), dice.name()), "ROW SHARE", dice.chance(50), NONE);
     }
 }

@@ -9,6 +9,7 @@ import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.execute.lock.ConnectionLocks;
 import io.partita.planner.execute.lock.RowLocks;
 import io.partita.planner.execute.read.Contention;
 import io.partita.planner.execute.read.PatientStore;
@@ -122,6 +123,11 @@ public final class QueryEngine implements AutoCloseable {
     /** Begins a transaction; {@link PreparedQuery#execute(List, Execution, Transaction)} executes its statements. */
     public Transaction begin(Isolation isolation) {
         return transactions.begin(isolation);
+    }
+
+    /** A holder of advisory locks, which its connection closes. */
+    public ConnectionLocks connectionLocks() {
+        return new ConnectionLocks(transactions.locks(), transactions.tokens().get(), pause);
     }
 
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */

@@ -43,6 +43,8 @@ public final class DescribedTypes {
             return node instanceof RowNode.AllAttributes all ? allColumns(all.table()) : reading.columns();
         } else if (plan instanceof Plan.Locking locking) {
             return columns(locking.visible());
+        } else if (plan instanceof Plan.AdvisoryLocking advisory) {
+            return columns(advisory.query());
         } else if (plan instanceof Plan.Staged staged) {
             return columns(staged.main());
         } else if (plan instanceof Plan.Writing writing && writing.write().returned() != null) {

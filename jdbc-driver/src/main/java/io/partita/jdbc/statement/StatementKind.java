@@ -33,7 +33,10 @@ public enum StatementKind {
     }
 
     public static StatementKind of(Plan plan) {
-        if (plan instanceof Plan.Reading || plan instanceof Plan.Showing || plan instanceof Plan.Describing) {
+        if (plan instanceof Plan.Reading
+                || plan instanceof Plan.AdvisoryLocking
+                || plan instanceof Plan.Showing
+                || plan instanceof Plan.Describing) {
             return READING;
         } else if (plan instanceof Plan.TakingNumber
                 || plan instanceof Plan.CheckingTable
@@ -41,6 +44,8 @@ public enum StatementKind {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.SettingTimeZone
+                || plan instanceof Plan.SettingLockTimeout
+                || plan instanceof Plan.LockingTables
                 || plan instanceof Plan.SettingConstraints
                 || plan instanceof Plan.WithoutEffect) {
             return TRANSACTING;

@@ -39,7 +39,7 @@ statement
     ;
 
 dataStatement
-    : query (locking limits?)?
+    : query
     | write
     | truncate
     | exists
@@ -52,7 +52,7 @@ explain
 // ---- queries ----
 
 query
-    : tables=with? body=queryBody order=orderBy? bounds=limits?
+    : tables=with? body=queryBody order=orderBy? bounds=limits? (lock=locking after=limits?)?
     ;
 
 locking

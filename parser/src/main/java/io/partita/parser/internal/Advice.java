@@ -28,7 +28,7 @@ final class Advice {
         if (type == Token.EOF) {
             return onEnd(at);
         } else if (type == PartitaLexer.LOCK_FOR) {
-            return "One locking clause may stand at the end of a whole SELECT; lock the rows in a statement of their own.";
+            return "One locking clause may stand at the end of a SELECT.";
         }
         String advice = Words.isWord(type) || type == PartitaLexer.IDENTIFIER
                 ? onWord(at)

@@ -78,7 +78,8 @@ final class ContextualWords {
                 }
             }
             case PartitaLexer.FOR -> {
-                if (beginsLock(tokens.type(at + 1), tokens.type(at + 2))) {
+                if (beginsLock(tokens.type(at + 1), tokens.type(at + 2))
+                        || (tokens.type(at + 1) == PartitaLexer.SHARE && endsSubquery(tokens, at + 2))) {
                     tokens.setType(at, PartitaLexer.LOCK_FOR);
                 }
             }
@@ -413,5 +414,20 @@ final class ContextualWords {
             before -= 4;
         }
         return tokens.type(before - 1) == PartitaLexer.RESTORE;
+    }
+
+    /** Whether a token is the parenthesis after a SELECT, and not that of {@code SUBSTRING(s FROM 1 FOR share)}. */
+    private static boolean endsSubquery(TokenList tokens, int end) {
+        int depth = tokens.type(end) == PartitaLexer.RPAREN ? 1 : 0;
+        for (int at = end - 1; at >= 0 && depth > 0; at--) {
+            int type = tokens.type(at);
+            if (type == PartitaLexer.SELECT && depth == 1) {
+                return true;
+            }
+            depth += type == PartitaLexer.RPAREN
+                    ? 1
+                    : type == PartitaLexer.LPAREN || type == PartitaLexer.QUERY_OPEN ? -1 : 0;
+        }
+        return false;
     }
 }

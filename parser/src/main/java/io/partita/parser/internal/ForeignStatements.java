@@ -30,9 +30,9 @@ final class ForeignStatements {
                     "SET( SESSION| LOCAL)? CLIENT_ENCODING (=|TO) '?(UTF-?8|UNICODE)'? ",
                     "SET NAMES '?UTF8.*",
                     "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS (=|TO) '?ON'? ",
-                    "SET( SESSION| LOCAL)? (STATEMENT|LOCK|TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
+                    "SET( SESSION| LOCAL)? (STATEMENT|TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
                     "SET( SESSION| LOCAL)? (SEARCH_PATH (=|TO)|SCHEMA) (['\"]*(\\$USER|PG_CATALOG)['\"]? ?, ?)*(['\"]?PUBLIC\\b.*|DEFAULT |'' )",
-                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES|(STATEMENT|LOCK)_TIMEOUT) ",
+                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES|STATEMENT_TIMEOUT) ",
                     "SET( SESSION| LOCAL)? (APPLICATION_NAME|EXTRA_FLOAT_DIGITS|SYNCHRONOUS_COMMIT|(MAINTENANCE_)?WORK_MEM|JIT|ENABLE_\\w+) (=|TO) (\\S+|'[^']*') ",
                     "SET( SESSION| LOCAL)? (CHECK_FUNCTION_BODIES|XMLOPTION|CLIENT_MIN_MESSAGES|ROW_SECURITY|ESCAPE_STRING_WARNING|DEFAULT_TABLESPACE"
                             + "|DEFAULT_WITH_OIDS|DEFAULT_TABLE_ACCESS_METHOD|FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|SQL_NOTES) (=|TO) \\S+ ",
@@ -58,7 +58,7 @@ final class ForeignStatements {
     }
 
     /**
-     * The statement if it has no effect or sets the time zone, or null if it is left to the grammar.
+     * The statement if it has no effect, sets the time zone or concerns locks, or null if it is left to the grammar.
      *
      * @throws SyntaxFailure if it is one that Partita refuses
      */
@@ -87,6 +87,10 @@ final class ForeignStatements {
             return setting;
         }
         String words = Words.upperCase(written.toString());
+        Statement ofLocks = new LockStatements(source, tokens, end).recognize(words);
+        if (ofLocks != null) {
+            return ofLocks;
+        }
         Optional<String> reason = reason(words);
         boolean isAlone = tokens.type(end + 1) == Token.EOF;
         if (reason.isEmpty() && !WITHOUT_EFFECT.matcher(words).matches()) {

@@ -60,6 +60,13 @@ final class QueryBuilder {
     }
 
     Query query(PartitaParser.QueryContext context) {
+        return context.lock == null
+                ? unlocked(context)
+                : Query.of(new Query.Effect(builders.statements().locking(context), source.position(context)));
+    }
+
+    /** The query up to its locking clause. */
+    Query unlocked(PartitaParser.QueryContext context) {
         PartitaParser.WithContext with = context.tables;
         PartitaParser.LimitsContext bounds = context.bounds;
         return new Query(

@@ -98,9 +98,9 @@ final class StatementBuilder {
         return switch (statement.getRuleIndex()) {
             case PartitaParser.RULE_query -> {
                 Query query = builders.queries().query((PartitaParser.QueryContext) statement);
-                yield context.locking() == null
-                        ? new QueryStatement(query, query.position())
-                        : locking(query, context.locking(), context.limits());
+                yield query.body() instanceof Query.Effect locking
+                        ? locking.statement()
+                        : new QueryStatement(query, query.position());
             }
             case PartitaParser.RULE_write -> builders.writes().write((PartitaParser.WriteContext) statement);
             case PartitaParser.RULE_truncate -> builders.writes().truncate((PartitaParser.TruncateContext) statement);
@@ -112,12 +112,15 @@ final class StatementBuilder {
         };
     }
 
-    /** @param bounds a LIMIT or OFFSET that follows the locking clause, or null */
-    private Statement locking(
-            Query query, PartitaParser.LockingContext clause, PartitaParser.@Nullable LimitsContext bounds) {
+    /** A query that has a locking clause. */
+    Statement locking(PartitaParser.QueryContext context) {
+        Query query = builders.queries().unlocked(context);
+        PartitaParser.LockingContext clause = context.lock;
+        PartitaParser.LimitsContext bounds = context.after;
         return new Statement.LockingQuery(
                 bounds == null ? query : builders.queries().bounded(query, bounds),
                 clause.UPDATE() != null,
+                clause.NO() != null,
                 clause.identifier().stream().map(this::name).toList(),
                 clause.NOWAIT() != null
                         ? Optional.of(0)

@@ -220,7 +220,12 @@ public record Query(
     public record Nested(Query query, Position position) implements QueryBody {}
 
     /** A statement in the place of a query, such as a write within WITH. It runs once, and its rows are those that it returns. */
-    public record Effect(Statement statement, Position position) implements QueryBody {}
+    public record Effect(Statement statement, Position position) implements QueryBody {
+        /** False for a query that locks its rows. */
+        public boolean writes() {
+            return !(statement instanceof Statement.LockingQuery);
+        }
+    }
 
     /** {@code VALUES (1, 2), (3, 4)}. */
     public record Values(List<Expression.RowValue> rows, Position position) implements QueryBody {

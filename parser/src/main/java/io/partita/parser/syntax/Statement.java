@@ -13,12 +13,14 @@ public sealed interface Statement extends Node {
     /**
      * {@code SELECT … FOR UPDATE} or {@code FOR SHARE}.
      *
+     * @param keepsKeys whether it is {@code FOR NO KEY UPDATE}
      * @param tables those after OF; empty for all
      * @param waitSeconds of WAIT; 0 for NOWAIT
      */
     record LockingQuery(
             Query query,
             boolean exclusive,
+            boolean keepsKeys,
             List<Identifier> tables,
             Optional<Integer> waitSeconds,
             boolean skipLocked,
@@ -28,6 +30,24 @@ public sealed interface Statement extends Node {
             tables = List.copyOf(tables);
         }
     }
+
+    /**
+     * {@code LOCK TABLE}.
+     *
+     * @param mode in capitals, such as {@code ROW SHARE}
+     */
+    record LockTables(List<Identifier> tables, String mode, boolean waits, Position position) implements Statement {
+        public LockTables {
+            tables = List.copyOf(tables);
+        }
+    }
+
+    /**
+     * {@code SET lock_timeout}.
+     *
+     * @param millis 0 for no limit; empty for DEFAULT
+     */
+    record SetLockTimeout(Optional<Long> millis, boolean endsWithTransaction, Position position) implements Statement {}
 
     /** {@code EXISTS (SELECT …)} as a statement of its own: the condition check of a transaction. */
     record ExistsCheck(Query query, Position position) implements Statement {}

@@ -1,5 +1,7 @@
 package io.partita.planner.bind;
 
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
@@ -7,6 +9,7 @@ import io.partita.planner.bind.bound.BoundStatement.Explained;
 import io.partita.planner.bind.bound.BoundStatement.Planned;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.definition.BackupBinder;
 import io.partita.planner.bind.definition.DefinitionBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
@@ -16,6 +19,7 @@ import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.CopyBinder;
 import io.partita.planner.bind.write.StageBinder;
 import io.partita.planner.bind.write.WriteBinding;
+import io.partita.planner.model.catalog.AdvisoryFunction;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -24,6 +28,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +61,15 @@ public final class StatementBinder {
         stages.bind(statement);
         BoundStatement main = main(statement);
         List<Plan.Stage> first = binding.stages().all();
+        Set<SideEffect> effects = binding.sideEffects();
+        boolean isOfTransaction = effects.contains(SideEffect.LOCKS_FOR_TRANSACTION);
+        if (isOfTransaction || effects.contains(SideEffect.LOCKS_FOR_CONNECTION)) {
+            if (effects.size() > 1 || !first.isEmpty() || !(statement instanceof Statement.QueryStatement)) {
+                throw AdvisoryFunction.misplaced(statement.position());
+            }
+            return new BoundStatement.Inserting(
+                    main, plan -> new Plan.AdvisoryLocking((Plan.Reading) plan, isOfTransaction));
+        }
         return first.isEmpty() ? main : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
     }
 
@@ -66,11 +80,18 @@ public final class StatementBinder {
             return write;
         } else if (statement instanceof Statement.QueryStatement query) {
             BoundStatement rows = new QueryBinder(binding).bind(query.query());
-            return binding.movesSequences().get()
+            return binding.sideEffects().contains(SideEffect.MOVES_SEQUENCE)
                     ? new BoundStatement.Inserting(rows, plan -> new Plan.TakingNumber((Plan.Reading) plan))
                     : rows;
         } else if (statement instanceof Statement.LockingQuery locking) {
             return new LockingQueryBinder(binding, locking).bind();
+        } else if (statement instanceof Statement.LockTables lock) {
+            LockMode mode = LockMode.valueOf(lock.mode().replace(' ', '_'));
+            return planned(new Plan.LockingTables(
+                    lock.tables().stream()
+                            .map(name -> new Lock(binding.table(name).name(), null, mode))
+                            .toList(),
+                    lock.waits()));
         } else if (statement instanceof Statement.ExistsCheck check) {
             throw BindingRefusals.notYet("EXISTS as a statement is", check.position());
         } else if (statement instanceof Statement.CopyFrom copy) {

@@ -8,11 +8,15 @@ import io.partita.planner.model.function.TimeZones;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.Plan.TransactionStep;
 import io.partita.planner.model.session.Isolation;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** BEGIN, SET TRANSACTION, COMMIT, ROLLBACK, savepoints and SET TIME ZONE, which a session executes by itself. */
+/** BEGIN, SET TRANSACTION, COMMIT, ROLLBACK, savepoints, SET lock_timeout and SET TIME ZONE, which a session executes by itself. */
 final class TransactionBinder {
+    /** A day, as for the property lockTimeout. */
+    private static final long LONGEST_WAIT_MILLIS = 86_400_000;
+
     private TransactionBinder() {}
 
     /** Null if the statement is none of them. */
@@ -29,6 +33,13 @@ final class TransactionBinder {
                             .orElse(TransactionStep.SET_ISOLATION),
                     null,
                     set.isolation().map(TransactionBinder::isolation).orElse(null));
+        } else if (statement instanceof Statement.SetLockTimeout set) {
+            return new Plan.SettingLockTimeout(
+                    set.millis()
+                            .map(millis -> Duration.ofMillis(
+                                    millis == 0 ? LONGEST_WAIT_MILLIS : Math.min(millis, LONGEST_WAIT_MILLIS)))
+                            .orElse(null),
+                    set.endsWithTransaction());
         } else if (statement instanceof Statement.Empty) {
             return new Plan.Transacting(TransactionStep.NONE, null);
         } else if (statement instanceof Statement.Commit) {

@@ -11,6 +11,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.OpenViews;
 import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.context.Stages;
 import io.partita.planner.bind.definition.DefinedNames;
 import io.partita.planner.bind.query.ViewQueryBinder;
@@ -28,11 +29,11 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The statements that make, drop and describe views. */
 public final class ViewDefinitionBinder {
@@ -104,7 +105,7 @@ public final class ViewDefinitionBinder {
                 List.of(),
                 binding.warnings(),
                 binding.names(),
-                new AtomicBoolean(),
+                EnumSet.noneOf(SideEffect.class),
                 binding.work(),
                 new Stages());
         try {

@@ -7,7 +7,6 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.lock.TransactionLocks;
 import io.partita.planner.execute.memory.HeapSize;
@@ -109,7 +108,7 @@ final class LockedRows {
             throw QueryException.of(failure);
         } finally {
             memory.release();
-            provisional.forEach(id -> transaction.locks().releaseRecorded(id.lock(mode())));
+            provisional.forEach(id -> transaction.locks().releaseRecorded(id.lock(plan.mode())));
         }
     }
 
@@ -155,10 +154,6 @@ final class LockedRows {
         return gained;
     }
 
-    private LockMode mode() {
-        return plan.isExclusive() ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE;
-    }
-
     private boolean isLocked(LockedRow row) {
         return locked.keySet().containsAll(row.items());
     }
@@ -192,7 +187,7 @@ final class LockedRows {
     private boolean acquire(TransactionLocks owner, ItemId id) {
         Execution execution = context.execution();
         try {
-            return isDenied || execution.apply(() -> owner.lockRecorded(id.lock(mode()), waiting));
+            return isDenied || execution.apply(() -> owner.lockRecorded(id.lock(plan.mode()), waiting));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.ACCESS_DENIED || plan.skipsLocked() || plan.patience() != null) {
                 throw failure;

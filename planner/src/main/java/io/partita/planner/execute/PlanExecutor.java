@@ -165,6 +165,10 @@ public final class PlanExecutor {
                     .execute(defining);
             ShortNames.warn(defining, execution);
             return new Outcome.Done();
+        } else if (plan instanceof Plan.AdvisoryLocking advisory) {
+            return lockAdvisory(advisory, arguments, execution);
+        } else if (plan instanceof Plan.LockingTables tables && transaction != null) {
+            return translating(() -> new ExplicitLocks(transaction, workers.pause()).lock(tables, execution));
         } else if (plan instanceof Plan.TakingNumber taking) {
             return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
         } else if (plan instanceof Plan.WithoutEffect) {
@@ -393,6 +397,18 @@ public final class PlanExecutor {
         }
     }
 
+    private Outcome lockAdvisory(Plan.AdvisoryLocking plan, Arguments arguments, Execution execution) {
+        if (plan.isOfTransaction()) {
+            if (transaction == null) {
+                return atomic(execution)
+                        .executeInTransaction(
+                                (own, ownStore) -> in(own, ownStore).lockAdvisory(plan, arguments, execution));
+            }
+            execution.holdLocksIn(new ExplicitLocks(transaction, workers.pause()));
+        }
+        return new Outcome.Rows(ListedRows.of(allRows(plan.query(), context(arguments, execution)), execution));
+    }
+
     private void beginWrite(WritePlan write, Execution execution) {
         if (transaction != null) {
             transaction.beginWrite(execution);
@@ -452,14 +468,9 @@ public final class PlanExecutor {
 
     private Written written(WritePlan write, ReadContext context) {
         if (write instanceof WritePlan.Steps steps) {
-            return StepsWriter.execute(
-                    steps,
-                    step -> found(step, context),
-                    rows -> lockRows(steps.table().name(), rows),
-                    context,
-                    catalog.sequences());
+            return StepsWriter.execute(steps, queriesOf(steps, context), context, catalog.sequences());
         } else if (write instanceof WritePlan.EachFound found) {
-            return WriteExecutor.execute(found, () -> found(found, context), context);
+            return WriteExecutor.execute(found, () -> found(found, context, null), context);
         }
         if (!(write instanceof WritePlan.PutEach put)) {
             WritePlan.Search search = write instanceof WritePlan.UpdateEach update
@@ -476,20 +487,49 @@ public final class PlanExecutor {
         }
     }
 
-    private boolean lockRows(String table, Set<PrimaryKey> rows) {
-        Transaction open = transaction == null ? AtomicStatement.transactionOf(store) : transaction;
-        return open != null
-                && open.current().lock(rows.stream().map(key -> new Lock(table, key, LockMode.FOR_NO_KEY_UPDATE)));
+    private StepsWriter.Queries queriesOf(WritePlan.Steps write, ReadContext context) {
+        return new StepsWriter.Queries() {
+            @Override
+            public @Nullable ReadState sharedState() {
+                List<Plan.Reading> queries = write.steps().stream()
+                        .map(PlanExecutor::queryOf)
+                        .filter(Objects::nonNull)
+                        .toList();
+                return queries.size() > 1 ? state(PlanAccesses.of(queries), context) : null;
+            }
+
+            @Override
+            public @Nullable RowSource open(WritePlan step, @Nullable ReadState shared) {
+                return found(step, context, shared);
+            }
+
+            @Override
+            public boolean lock(Set<PrimaryKey> rows) {
+                Transaction open = transaction == null ? AtomicStatement.transactionOf(store) : transaction;
+                return open != null
+                        && open.current()
+                                .lock(rows.stream()
+                                        .map(key -> new Lock(write.table().name(), key, LockMode.FOR_NO_KEY_UPDATE)));
+            }
+        };
+    }
+
+    private static Plan.@Nullable Reading queryOf(WritePlan write) {
+        return write instanceof WritePlan.EachFound found
+                ? found.query()
+                : write instanceof WritePlan.PutEach put ? put.query() : null;
     }
 
     /** The rows of the query of a write, with scans of its own; null if it has no query. */
-    private @Nullable RowSource found(WritePlan write, ReadContext context) {
+    private @Nullable RowSource found(WritePlan write, ReadContext context, @Nullable ReadState shared) {
         ReadContext own = context(context.arguments(), context.execution(), true);
+        Function<Plan.Reading, RowCursor> rows =
+                query -> shared == null ? allRows(query, own) : RowOpener.openAll(query, catalog, own.in(shared));
         if (write instanceof WritePlan.EachFound found) {
-            return new QueriedItems(allRows(found.query(), own), found.attributes());
+            return new QueriedItems(rows.apply(found.query()), found.attributes());
         }
         return write instanceof WritePlan.PutEach put
-                ? new QueriedItems(allRows(put.query(), own), put.attributes())
+                ? new QueriedItems(rows.apply(put.query()), put.attributes())
                 : null;
     }
 

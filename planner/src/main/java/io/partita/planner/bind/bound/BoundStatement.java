@@ -2,6 +2,7 @@ package io.partita.planner.bind.bound;
 
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Stages;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
@@ -10,7 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A statement whose names are resolved: a plan already, or a query whose access path is still to be chosen. */
-public sealed interface BoundStatement {
+public sealed interface BoundStatement extends Stages.Unplanned {
 
     /** A write that needs no access path. */
     static BoundStatement of(WritePlan write) {

@@ -17,10 +17,10 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * One statement while it is bound.
@@ -30,9 +30,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param hints of the SELECTs that name the innermost view, which its own give way to
  * @param warnings collects what every execution of the statement warns of
  * @param names resolves and collects the attributes that the statement names
- * @param movesSequences records whether it calls NEXTVAL or SETVAL
+ * @param sideEffects collects those of the functions that it calls
  * @param work counts the expressions, columns and queries that are bound
- * @param stages collects the writes within WITH
+ * @param stages collects the writes within WITH, and the subqueries that lock rows
  */
 public record Binding(
         String text,
@@ -44,7 +44,7 @@ public record Binding(
         List<Hint> hints,
         Set<Warning> warnings,
         StatementNames names,
-        AtomicBoolean movesSequences,
+        Set<SideEffect> sideEffects,
         PlanningWork work,
         Stages stages) {
     private static final int PART_BYTES = 256;
@@ -64,7 +64,7 @@ public record Binding(
                 List.of(),
                 new LinkedHashSet<>(),
                 new StatementNames(catalog.samples(), options.dialect().has(Meaning.DECLARED_NAMES)),
-                new AtomicBoolean(),
+                EnumSet.noneOf(SideEffect.class),
                 new PlanningWork(PART_BYTES),
                 new Stages());
     }
@@ -85,7 +85,7 @@ public record Binding(
                 ofAllTables(settled(around)),
                 warnings,
                 names,
-                movesSequences,
+                sideEffects,
                 work,
                 stages);
     }
@@ -137,7 +137,7 @@ public record Binding(
                 hints,
                 warnings,
                 names,
-                movesSequences,
+                sideEffects,
                 work,
                 stages);
     }
@@ -154,7 +154,7 @@ public record Binding(
                 hints,
                 warnings,
                 names,
-                movesSequences,
+                sideEffects,
                 work,
                 stages);
     }
@@ -171,7 +171,7 @@ public record Binding(
                 ofAllTables(outer),
                 warnings,
                 names,
-                movesSequences,
+                sideEffects,
                 work,
                 stages);
     }

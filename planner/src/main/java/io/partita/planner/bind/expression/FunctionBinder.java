@@ -8,6 +8,8 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.SideEffect;
+import io.partita.planner.model.catalog.AdvisoryFunction;
 import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -109,6 +111,10 @@ public final class FunctionBinder {
     /** The call of a function that gives another value each time; null for any other. */
     private @Nullable Scalar drawn(FunctionCall call) {
         String name = call.name().text().toUpperCase(Locale.ROOT);
+        AdvisoryFunction advisory = AdvisoryFunction.find(name);
+        if (advisory != null) {
+            return AdvisoryCalls.bind(advisory, call, binding, expressions);
+        }
         SequenceFunction.Kind kind = Stream.of(SequenceFunction.Kind.values())
                 .filter(each -> each.name().equals(name))
                 .findFirst()
@@ -129,7 +135,9 @@ public final class FunctionBinder {
         } else if (kind == null) {
             return new Scalar.Call(random, List.of());
         }
-        binding.movesSequences().compareAndSet(false, kind.movesSequence());
+        if (kind.movesSequence()) {
+            binding.sideEffects().add(SideEffect.MOVES_SEQUENCE);
+        }
         return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), expressions.bindAll(call.arguments()));
     }
 

@@ -53,7 +53,7 @@ final class CommonTables {
             }
         }
         for (CommonTable table : query.with()) {
-            if (table.query().body() instanceof Query.Effect effect) {
+            if (table.query().body() instanceof Query.Effect effect && effect.writes()) {
                 // A misplaced write must be refused even if nothing reads it.
                 relations.requireStage(effect);
             }
@@ -75,6 +75,11 @@ final class CommonTables {
                 .filter(each -> FromSource.matches(each.name(), name))
                 .findFirst()
                 .map(each -> each.use().bind(name, isInSubquery));
+    }
+
+    boolean has(Identifier name) {
+        return Stream.iterate(visible, Objects::nonNull, VisibleTable::next)
+                .anyMatch(each -> FromSource.matches(each.name(), name));
     }
 
     private static VisibleTable adding(@Nullable VisibleTable tables, Identifier name, UseBinder use) {

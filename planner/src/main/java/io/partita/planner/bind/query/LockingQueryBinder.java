@@ -1,5 +1,6 @@
 package io.partita.planner.bind.query;
 
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Hint;
@@ -24,6 +25,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** SELECT … FOR UPDATE and FOR SHARE: the query without its bounds, and with the keys of the rows to lock. */
@@ -31,17 +34,33 @@ public final class LockingQueryBinder {
     private final Binding binding;
     private final Statement.LockingQuery statement;
     private final Query query;
+    private final Predicate<Identifier> isCommonTable;
 
     /** A table to lock, and its name in the query. */
     private record Locked(SqlTable table, Identifier name) {}
 
     public LockingQueryBinder(Binding binding, Statement.LockingQuery statement) {
+        this(binding, statement, name -> false);
+    }
+
+    /** @param isCommonTable tests for the names of the WITH clauses around the query */
+    LockingQueryBinder(Binding binding, Statement.LockingQuery statement, Predicate<Identifier> isCommonTable) {
+        this.isCommonTable = isCommonTable;
         this.binding = binding;
         this.statement = statement;
         this.query = statement.query();
     }
 
     public BoundStatement bind() {
+        return bind(new QueryBinder(binding)::bind, true);
+    }
+
+    /** Binds it as a subquery, whose columns are fixed. */
+    BoundStatement bindWithin(Function<Query, BoundStatement> binder) {
+        return bind(binder, false);
+    }
+
+    private BoundStatement bind(Function<Query, BoundStatement> binder, boolean isStatement) {
         Query.Select select = select();
         List<Locked> locked = new ArrayList<>();
         Set<Identifier> unmatched = new LinkedHashSet<>(statement.tables());
@@ -55,9 +74,12 @@ public final class LockingQueryBinder {
         } else if (locked.isEmpty()) {
             throw refusal("a query without a table", statement.position());
         }
-        List<Query.SelectItem> keys =
-                hasWholeItems(select) && !hasHiddenKey(locked.get(0).table()) ? List.of() : keys(locked);
-        BoundStatement rows = new QueryBinder(binding).bind(unbounded(select, keys));
+        List<Query.SelectItem> keys = isStatement
+                        && hasWholeItems(select)
+                        && !hasHiddenKey(locked.get(0).table())
+                ? List.of()
+                : keys(locked);
+        BoundStatement rows = binder.apply(unbounded(select, keys));
         BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
         return new BoundStatement.Inserting(
                 rows,
@@ -67,7 +89,9 @@ public final class LockingQueryBinder {
                         keys.size(),
                         bounds.offset(),
                         bounds.limit(),
-                        statement.exclusive(),
+                        statement.keepsKeys()
+                                ? LockMode.FOR_NO_KEY_UPDATE
+                                : statement.exclusive() ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE,
                         statement.waitSeconds().map(Duration::ofSeconds).orElse(null),
                         statement.skipLocked()));
     }
@@ -130,7 +154,8 @@ public final class LockingQueryBinder {
     }
 
     private SqlTable table(Relation.TableReference reference) {
-        if (query.with().stream().anyMatch(common -> isSame(common.name(), reference.table()))) {
+        if (isCommonTable.test(reference.table())
+                || query.with().stream().anyMatch(common -> isSame(common.name(), reference.table()))) {
             throw notATable("a common table", reference.position());
         } else if (binding.catalog().named(reference.table()) instanceof SqlTable table) {
             return table;
@@ -166,7 +191,8 @@ public final class LockingQueryBinder {
             Position at = each.name().position();
             for (KeySchema.KeyAttribute key :
                     each.table().description().definition().key().attributes()) {
-                Expression.NameStep column = new Expression.NameStep(new Identifier(key.name(), true, at), at);
+                Expression.NameStep column =
+                        new Expression.NameStep(new Identifier(key.name(), true, at), Position.NONE);
                 keys.add(new Query.Output(
                         new Expression.PathExpression(each.name(), List.of(column), at),
                         Optional.of(new Identifier("locked key " + keys.size(), true, at)),

@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.QueryBody;
 import io.partita.parser.syntax.Query.Select;
+import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
@@ -38,6 +39,10 @@ public final class RelationBinder {
     private final Binding binding;
     private final CommonTables commonTables = new CommonTables(this);
     private @Nullable PathExpression correlation;
+
+    /** The first outer name in the SELECT that was bound last. */
+    private @Nullable PathExpression lastCorrelation;
+
     private List<Hint> inherited = List.of();
     private int depth;
     private int count;
@@ -85,6 +90,7 @@ public final class RelationBinder {
 
     /** Takes note of a name in a subquery that means something of the query around it. */
     void note(@Nullable PathExpression outer) {
+        lastCorrelation = outer;
         correlation = correlation == null ? outer : correlation;
     }
 
@@ -122,12 +128,29 @@ public final class RelationBinder {
         } else if (body instanceof Query.Nested nested) {
             return bind(nested.query(), outer, isOpen);
         } else if (body instanceof Query.Effect effect) {
+            if (effect.statement() instanceof Statement.LockingQuery locking) {
+                binding.stages()
+                        .addLocking(
+                                effect,
+                                () -> new LockingQueryBinder(binding, locking, commonTables::has)
+                                        .bindWithin(query -> uncorrelated(query, outer)));
+            }
             return returned(effect);
         } else if (body instanceof Query.SetOperation operation) {
             return SetOperationBinder.bind(
                     operation, body(operation.left(), outer, isOpen), body(operation.right(), outer, isOpen));
         }
         return values((Query.Values) body, outer);
+    }
+
+    private BoundStatement uncorrelated(Query query, @Nullable RelationScope outer) {
+        BoundRelation.Query bound = bind(query, outer);
+        if (lastCorrelation != null) {
+            throw BindingRefusals.unsupported(
+                    "a subquery that locks rows runs once, so it cannot read the query around it; join the tables within it",
+                    lastCorrelation.position());
+        }
+        return new BoundStatement.Related(bound, correlation, false);
     }
 
     private BoundRelation.Query returned(Query.Effect effect) {

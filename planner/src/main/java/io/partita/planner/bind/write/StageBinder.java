@@ -21,6 +21,7 @@ import java.util.function.Function;
 public record StageBinder(Binding binding, Function<BoundStatement, Plan> planner) {
     /** Plans the stages of a statement, and notes them in the binding. */
     public void bind(Statement statement) {
+        binding.stages().planWith(bound -> planner.apply((BoundStatement) bound));
         List<Query.CommonTable> with = statement instanceof Statement.WriteWith write
                 ? write.with()
                 : statement instanceof Statement.QueryStatement query
@@ -28,7 +29,7 @@ public record StageBinder(Binding binding, Function<BoundStatement, Plan> planne
                         : List.of();
         for (int place = 0; place < with.size(); place++) {
             Query.CommonTable table = with.get(place);
-            if (table.query().body() instanceof Query.Effect effect) {
+            if (table.query().body() instanceof Query.Effect effect && effect.writes()) {
                 SegmentHint.refuseInWrite(effect.statement());
                 Statement write =
                         new Statement.WriteWith(with.subList(0, place), effect.statement(), effect.position());

@@ -80,6 +80,12 @@ final class PlanOutline {
                     Stream.concat(stages, Stream.of(of(staged.main()))).toList());
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
             return Outline.of("Copy");
+        } else if (plan instanceof Plan.AdvisoryLocking advisory) {
+            return Outline.of("AdvisoryLocks", of(advisory.query()));
+        } else if (plan instanceof Plan.LockingTables) {
+            return Outline.of("LockTables");
+        } else if (plan instanceof Plan.SettingLockTimeout) {
+            return Outline.of("Set lock time-out");
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("MoveSequences", of(taking.query()));
         } else if (plan instanceof Plan.BackingUp backup) {
@@ -120,7 +126,7 @@ final class PlanOutline {
                         ? "fails"
                         : "waits " + plan.patience().toSeconds() + " s";
         return Outline.of("LockRows " + tables, of(plan.query()))
-                .with(new Outline.Text("mode", plan.isExclusive() ? "exclusive" : "shared"))
+                .with(new Outline.Text("mode", !plan.mode().isWeak() ? "exclusive" : "shared"))
                 .with(new Outline.Text("at a locked row", plan.skipsLocked() ? "skips it" : waiting))
                 .with(new Outline.Text(
                         "cost",

@@ -91,6 +91,8 @@ public final class Forecast {
             add(reading.root(), wanted);
         } else if (plan instanceof Plan.Staged staged) {
             staged.parts().forEach(part -> add(part, Amount.ALL));
+        } else if (plan instanceof Plan.AdvisoryLocking advisory) {
+            add(advisory.query().root(), Amount.ALL);
         } else if (plan instanceof Plan.TakingNumber taking) {
             add(taking.query().root(), Amount.ALL);
         } else if (plan instanceof Plan.Writing writing) {

@@ -159,8 +159,7 @@ public final class TransactionLocks implements AutoCloseable {
         }
     }
 
-    /** The failure of a statement that has waited for a lock in vain. */
-    public QueryException unavailable(Lock lock) {
+    private QueryException unavailable(Lock lock) {
         return new QueryException(
                 QueryErrorCode.LOCK_NOT_AVAILABLE,
                 "another transaction has locked " + names.apply(lock) + "; try again, or raise lockTimeout");

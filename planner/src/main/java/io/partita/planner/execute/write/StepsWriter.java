@@ -7,6 +7,7 @@ import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.execute.read.MemoryBound;
 import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -18,27 +19,32 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The writes of one statement, one after the other. None of their queries sees what another one writes. */
 public final class StepsWriter {
     private StepsWriter() {}
 
+    /** The queries of the steps. */
+    public interface Queries {
+        /** A state for all of them, so that a row which another writer changes belongs to exactly one step; or null if each has its own. */
+        @Nullable
+        ReadState sharedState();
+
+        /** Opens the query of a step, or returns null if it has none. */
+        @Nullable
+        RowSource open(WritePlan step, @Nullable ReadState shared);
+
+        /** Locks the matched rows, and returns whether a lock is new. A row may then belong to another step, so the queries run again. */
+        boolean lock(Set<PrimaryKey> rows);
+    }
+
     /**
      * Executes the steps.
      *
-     * @param queries opens the query of a step, or returns null if it has none
-     * @param locking locks the matched rows, and returns whether a lock is new. A row may then belong to another step, so the queries run again
      * @throws QueryException MORE_THAN_ONE_ROW if two rows of the source of a MERGE match one row of its table
      */
-    public static Written execute(
-            WritePlan.Steps write,
-            Function<WritePlan, @Nullable RowSource> queries,
-            Predicate<Set<PrimaryKey>> locking,
-            ReadContext context,
-            Sequences sequences) {
+    public static Written execute(WritePlan.Steps write, Queries queries, ReadContext context, Sequences sequences) {
         MemoryBound memory =
                 new MemoryBound(context.execution(), "of the rows that it writes", "write fewer rows at a time");
         long items = 0;
@@ -49,12 +55,14 @@ public final class StepsWriter {
                 memory.release();
                 matched.clear();
                 found.clear();
-                for (WritePlan step : write.steps()) {
-                    try (RowSource rows = queries.apply(step)) {
-                        found.add(held(rows, step, matched, memory));
+                try (ReadState state = queries.sharedState()) {
+                    for (WritePlan step : write.steps()) {
+                        try (RowSource rows = queries.open(step, state)) {
+                            found.add(held(rows, step, matched, memory));
+                        }
                     }
                 }
-            } while (locking.test(matched));
+            } while (queries.lock(matched));
 
             List<Item> images = new ArrayList<>();
             for (WritePlan step : write.steps()) {
@@ -74,14 +82,11 @@ public final class StepsWriter {
     }
 
     private static Written execute(
-            WritePlan step,
-            RowSource rows,
-            Function<WritePlan, @Nullable RowSource> queries,
-            ReadContext context,
-            Sequences sequences) {
+            WritePlan step, RowSource rows, Queries queries, ReadContext context, Sequences sequences) {
         if (step instanceof WritePlan.EachFound each) {
             Iterator<RowSource> first = List.of(rows).iterator();
-            return WriteExecutor.execute(each, () -> first.hasNext() ? first.next() : queries.apply(step), context);
+            return WriteExecutor.execute(
+                    each, () -> first.hasNext() ? first.next() : queries.open(step, null), context);
         }
         return step instanceof WritePlan.PutEach each
                 ? WriteExecutor.execute(each, rows, context, sequences)

@@ -1,5 +1,7 @@
 package io.partita.planner.model.plan;
 
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
@@ -75,7 +77,7 @@ public sealed interface Plan {
             int hidden,
             @Nullable Scalar offset,
             @Nullable Scalar limit,
-            boolean isExclusive,
+            LockMode mode,
             @Nullable Duration patience,
             boolean skipsLocked)
             implements Plan {
@@ -89,6 +91,19 @@ public sealed interface Plan {
                     query.root(), query.columns().subList(0, query.columns().size() - hidden));
         }
     }
+
+    /** LOCK TABLE. */
+    record LockingTables(List<Lock> locks, boolean waits) implements Plan {}
+
+    /** A query that calls the functions of advisory locks: those of its transaction, or else those of its connection. */
+    record AdvisoryLocking(Reading query, boolean isOfTransaction) implements Plan {}
+
+    /**
+     * SET lock_timeout, which a connection executes by itself.
+     *
+     * @param timeout null for that of the connection's properties
+     */
+    record SettingLockTimeout(@Nullable Duration timeout, boolean endsWithTransaction) implements Plan {}
 
     /** Items written by their keys. */
     record Writing(WritePlan write) implements Plan {}

@@ -29,6 +29,15 @@ public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasS
                 indexes(all));
     }
 
+    /** The accesses of several queries that read one state. */
+    public static PlanAccesses of(List<Plan.Reading> queries) {
+        List<TableAccess> all = queries.stream()
+                .flatMap(query -> query.accesses().all().stream())
+                .toList();
+        return new PlanAccesses(
+                all, false, queries.stream().anyMatch(query -> query.accesses().hasScan()), indexes(all));
+    }
+
     private static Map<String, Set<String>> indexes(List<TableAccess> accesses) {
         Map<String, Set<String>> indexes = new HashMap<>();
         for (TableAccess access : accesses) {

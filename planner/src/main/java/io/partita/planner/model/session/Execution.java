@@ -41,6 +41,7 @@ public final class Execution extends CallLimit {
 
     private @Nullable Execution parent;
     private volatile boolean cancelled;
+    private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
     private volatile Consumer<Progress> listener = progress -> {};
 
@@ -99,6 +100,15 @@ public final class Execution extends CallLimit {
     /** Those of its connection. An execution without one remembers none. */
     public DrawnNumbers drawn() {
         return drawn == null ? new DrawnNumbers() : drawn;
+    }
+
+    /** Names the holder of the advisory locks that the statement takes. */
+    public void holdLocksIn(AdvisoryLocks holder) {
+        advisoryLocks = holder;
+    }
+
+    public @Nullable AdvisoryLocks advisoryLocks() {
+        return advisoryLocks;
     }
 
     /** Names who is told, in the statement's thread, how far long work has come. */
@@ -312,7 +322,7 @@ public final class Execution extends CallLimit {
 
         /** A write that finds its rows in a global index, which may lag behind its table. */
         public static final String LAGGING_INDEX = "01P13";
-        /** A locking query of a user who may not use the table of locks. */
+        /** A lock is left out, or does less than the statement may expect. */
         public static final String NOT_LOCKED = "01P14";
 
         /** A statement that has waited for the capacity of a table. */

@@ -81,7 +81,10 @@ final class ServerComparison {
                     report,
                     List.of(
                             new Server("PostgreSQL", () -> peer.connect("")),
-                            signed("Partita, session", signed.url() + "?execution=server", directory))));
+                            signed(
+                                    "Partita, session",
+                                    signed.url() + "?execution=server&writeLocks=true",
+                                    directory))));
         }
     }
 

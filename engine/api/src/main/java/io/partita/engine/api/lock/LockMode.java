@@ -4,14 +4,14 @@ package io.partita.engine.api.lock;
  * The modes of PostgreSQL's table locks. Four of them also serve for rows, as they do there.
  */
 public enum LockMode {
-    ACCESS_SHARE(".......X"),
-    ROW_SHARE("......XX"),
-    ROW_EXCLUSIVE("....XXXX"),
-    SHARE_UPDATE_EXCLUSIVE("...XXXXX"),
-    SHARE("..XX.XXX"),
-    SHARE_ROW_EXCLUSIVE("..XXXXXX"),
-    EXCLUSIVE(".XXXXXXX"),
-    ACCESS_EXCLUSIVE("XXXXXXXX");
+    ACCESS_SHARE(".......x"),
+    ROW_SHARE("......xx"),
+    ROW_EXCLUSIVE("....xxxx"),
+    SHARE_UPDATE_EXCLUSIVE("...xxxxx"),
+    SHARE("..xx.xxx"),
+    SHARE_ROW_EXCLUSIVE("..xxxxxx"),
+    EXCLUSIVE(".xxxxxxx"),
+    ACCESS_EXCLUSIVE("xxxxxxxx");
 
     /** Of the parent of a new row: the parent stays, and keeps its keys. */
     public static final LockMode FOR_KEY_SHARE = ACCESS_SHARE;
@@ -32,7 +32,7 @@ public enum LockMode {
 
     @SuppressWarnings("EnumOrdinal") // the column of the table above
     public boolean conflictsWith(LockMode other) {
-        return conflicts.charAt(other.ordinal()) == 'X';
+        return conflicts.charAt(other.ordinal()) == 'x';
     }
 
     /** Whether it is one of the three modes that all admit each other. */

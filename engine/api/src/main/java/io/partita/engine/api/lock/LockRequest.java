@@ -2,7 +2,6 @@ package io.partita.engine.api.lock;
 
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
-import io.partita.engine.api.error.StoreException;
 import java.time.Duration;
 import java.util.List;
 
@@ -58,7 +57,7 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
                 || owner.length() > LONGEST_OWNER
                 || locks.size() > MOST_LOCKS
                 || (step.queues() && locks.size() != 1)) {
-            throw StoreException.validation("A request for locks has an owner of 1 to " + LONGEST_OWNER
+            throw new IllegalArgumentException("A request for locks has an owner of 1 to " + LONGEST_OWNER
                     + " characters and at most " + MOST_LOCKS + " locks, and waits for exactly one");
         }
     }
@@ -79,16 +78,20 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         return writer.toByteArray();
     }
 
-    /** Fails with CORRUPTION or VALIDATION unless the bytes are exactly one request. */
+    /** Fails with CORRUPTION unless the bytes are exactly one request. */
     public static LockRequest decode(byte[] bytes) {
         ByteReader reader = new ByteReader(bytes, 0, bytes.length, "A request for locks");
-        LockRequest request = new LockRequest(
-                constant(Step.class, reader),
-                reader.readString(),
-                reader.readList(Lock::read),
-                reader.readList(ByteReader::readVariableInt));
-        reader.checkEnd();
-        return request;
+        try {
+            LockRequest request = new LockRequest(
+                    constant(Step.class, reader),
+                    reader.readString(),
+                    reader.readList(Lock::read),
+                    reader.readList(ByteReader::readVariableInt));
+            reader.checkEnd();
+            return request;
+        } catch (IllegalArgumentException beyondBounds) {
+            throw reader.corrupt(String.valueOf(beyondBounds.getMessage()));
+        }
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, ByteReader reader) {

@@ -7,6 +7,11 @@ import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.cluster.replicaset.ReplicaSetRequest.AwaitIndexes;
@@ -77,6 +82,13 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),
             new ReplicaSetRequest.InView(-7, new ReadPage(4, PAGE, false)),
             new ReplicaSetRequest.ReadShard(6, new ShardRead(80, new ShardKeys(81, 1L << 40, -1), 9, 1L << 50, 100)),
+            new ReplicaSetRequest.StepLocks(
+                    6,
+                    new LockRequest(
+                            LockRequest.Step.AWAIT,
+                            "owner",
+                            List.of(new Lock("t", PrimaryKey.of(AttributeValue.of(7)), LockMode.SHARE)),
+                            List.of(1, 2))),
             new ReplicaSetRequest.Journals(6),
             new ReplicaSetRequest.ReadJournal(6, new Journal(80, 1L << 40).between(1, 1L << 50)),
             new Sizes(6, 80),

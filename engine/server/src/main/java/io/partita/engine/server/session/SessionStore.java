@@ -5,6 +5,8 @@ import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
@@ -21,6 +23,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.protocol.RequestId;
@@ -148,6 +151,20 @@ final class SessionStore extends ForwardingStore {
                     return snapshot;
                 },
                 () -> super.openSnapshot(request));
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        // The locks of a session end with it, even if its key is revoked.
+        return !request.step().takes()
+                ? store.lock(request)
+                : call(
+                        "LockItems",
+                        access -> new LockRights(store, tables.resources(), access.permission())
+                                .refused(request)
+                                .isEmpty(),
+                        () -> store.lock(request),
+                        () -> super.lock(request));
     }
 
     @Override

@@ -200,6 +200,22 @@ class GuardPoliciesTest {
         ann.run("DELETE FROM staff WHERE who = 'boss'");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"driver", "server"})
+    void aUserLocksOnlyWhatSheMayWrite(String execution) throws IOException {
+        start(
+                execution + "&writeLocks=true&lockTimeout=0",
+                DESCRIBE,
+                allow(ITEMS, "staff", OWN_ROWS),
+                allow("'dynamodb:GetItem'", "staff", ""));
+        ann.run("BEGIN", "INSERT INTO staff VALUES ('ann', 1, 'a')", "DELETE FROM staff WHERE who = 'boss' AND id = 1");
+        assertThat(ann.sql("LOCK staff")).startsWith("!28000");
+        assertThat(admin.sql("INSERT INTO staff VALUES ('ann', 1, 'z')")).startsWith("!55P03");
+        assertThat(admin.sql("INSERT INTO staff VALUES ('boss', 2, 'a')")).startsWith("!55P03");
+        admin.run("UPDATE staff SET mail = 'c' WHERE who = 'boss' AND id = 1");
+        assertThat(ann.sql("COMMIT")).startsWith("!28000");
+    }
+
     @Test
     void aUserOfSomeAttributesCannotProbeForValues() throws IOException {
         start(

@@ -91,6 +91,12 @@ abstract class TwoConnections {
         }
     }
 
+    static void assertFails(String state, Connection connection, String... statements) {
+        for (String text : statements) {
+            assertThatThrownBy(() -> run(connection, text), text).hasFieldOrPropertyWithValue("SQLState", state);
+        }
+    }
+
     static void assertConflict(Connection connection) {
         assertThatThrownBy(() -> run(connection, "COMMIT")).hasFieldOrPropertyWithValue("SQLState", "40001");
     }

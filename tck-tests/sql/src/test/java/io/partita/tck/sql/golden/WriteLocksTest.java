@@ -49,6 +49,12 @@ class WriteLocksTest {
         Home home() {
             return new AmazonHome();
         }
+
+        /** Without snapshots, the clauses of a MERGE may read different states. */
+        @Override
+        String firstClauseOfMerge() {
+            return "";
+        }
     }
 
     /** The tests share the nodes, and so run one after the other. */
@@ -85,14 +91,12 @@ class WriteLocksTest {
             return "&writeLocks=true&atomicStatements=always" + (connection % 2 == 1 ? "&execution=driver" : "");
         }
 
-        private Connection impatient() throws SQLException {
-            return DriverManager.getConnection(url.replace("lockTimeout=300", "lockTimeout=0") + properties(0));
+        String firstClauseOfMerge() {
+            return " WHEN MATCHED AND MOD(r.n, 2) = 0 THEN UPDATE SET n = r.n + 1";
         }
 
-        private static void assertFails(String state, Connection connection, String... statements) {
-            for (String text : statements) {
-                assertThatThrownBy(() -> run(connection, text), text).hasFieldOrPropertyWithValue("SQLState", state);
-            }
+        private Connection impatient() throws SQLException {
+            return DriverManager.getConnection(url.replace("lockTimeout=300", "lockTimeout=0") + properties(0));
         }
 
         @Test
@@ -102,7 +106,8 @@ class WriteLocksTest {
                     "UPDATE rooms SET n = n + 1 WHERE id < 2 AND n >= 0",
                     "INSERT INTO rooms (id, n) VALUES (1, 1) ON CONFLICT (id) DO UPDATE SET n = rooms.n + 1",
                     "UPDATE rooms SET n = rooms.n + s.d FROM (VALUES (1, 1)) s (id, d) WHERE rooms.id = s.id",
-                    "MERGE INTO rooms r USING (VALUES (1)) s (id) ON r.id = s.id WHEN MATCHED AND MOD(r.n, 2) = 0 THEN UPDATE SET n = r.n + 1 WHEN MATCHED THEN UPDATE SET n = 1 + r.n");
+                    "MERGE INTO rooms r USING (VALUES (1)) s (id) ON r.id = s.id" + firstClauseOfMerge()
+                            + " WHEN MATCHED THEN UPDATE SET n = 1 + r.n");
             inRounds((connection, turn) -> {
                 assertThat(run(connection, forms.get(turn % forms.size()))).isOne();
                 run(connection, "SELECT n FROM rooms WHERE id = 1");
@@ -200,6 +205,32 @@ class WriteLocksTest {
                 run(one, "COMMIT");
                 assertFails("23505", rival, "INSERT INTO keycards VALUES (4, 7, 0, 2)");
             }
+        }
+
+        @Test
+        void workersTakeEachJobOnceInOneStatement() throws Exception {
+            run(one, "INSERT INTO rooms (id, n) SELECT i, 0 FROM generate_series(3, 12) g (i)");
+            String next = "SELECT id FROM rooms WHERE n = 0 ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED";
+            together(CONNECTIONS, (connection, number) -> {
+                String take = number < 2
+                        ? "UPDATE rooms SET n = n + 1 WHERE id = (" + next + ") RETURNING id"
+                        : "WITH job AS (" + next
+                                + ") UPDATE rooms SET n = n + 1 FROM job WHERE rooms.id = job.id RETURNING rooms.id";
+                for (int job = number(connection, take); job >= 0; job = number(connection, take)) {
+                    run(connection, "INSERT INTO bookings VALUES (" + job + ", 0)");
+                }
+            });
+            assertThat(number(one, "SELECT COUNT(*) FROM rooms WHERE n = 1")).isEqualTo(12);
+        }
+
+        @Test
+        void advisoryLocksOfBothKindsExcludeEachOther() throws Exception {
+            together(CONNECTIONS, (connection, number) -> {
+                run(connection, "BEGIN", number < 2 ? "SELECT pg_advisory_xact_lock(7)" : "SELECT pg_advisory_lock(7)");
+                int n = number(connection, "SELECT n FROM rooms WHERE id = 1");
+                run(connection, "UPDATE rooms SET n = " + (n + 1) + " WHERE id = 1", "COMMIT");
+            });
+            assertThat(number(one, "SELECT n FROM rooms WHERE id = 1")).isEqualTo(CONNECTIONS);
         }
 
         @Test

@@ -1,0 +1,8 @@
+package io.partita.planner.bind.context;
+
+/** What a function does beside returning a value. A query with one runs to its end, whichever rows the caller reads. */
+public enum SideEffect {
+    MOVES_SEQUENCE,
+    LOCKS_FOR_CONNECTION,
+    LOCKS_FOR_TRANSACTION
+}

@@ -1,0 +1,34 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.SideEffect;
+import io.partita.planner.model.catalog.AdvisoryFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+
+/** Binds the functions of advisory locks. */
+final class AdvisoryCalls {
+    private AdvisoryCalls() {}
+
+    static Scalar bind(
+            AdvisoryFunction function, Expression.FunctionCall call, Binding binding, ExpressionBinder expressions) {
+        int count = call.arguments().size();
+        if ((function.takesKey() ? count < 1 || count > 2 : count > 0)
+                || call.star()
+                || call.distinct()
+                || call.over().isPresent()
+                || call.filter().isPresent()) {
+            throw BindingRefusals.invalid(
+                    "wrong arguments: write " + function + (function.takesKey() ? "(number [, number])" : "()"),
+                    call.position());
+        }
+        binding.sideEffects()
+                .add(function.isOfTransaction() ? SideEffect.LOCKS_FOR_TRANSACTION : SideEffect.LOCKS_FOR_CONNECTION);
+        List<Scalar> keys = expressions.bindAll(call.arguments());
+        call.arguments().forEach(key -> binding.parameters().expect(key, SqlType.BIGINT, null));
+        return new Scalar.Call(function, keys);
+    }
+}

@@ -1,0 +1,33 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.lock.Lock;
+import io.partita.planner.execute.read.Contention;
+import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.AdvisoryLocks;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.TransactionOptions;
+import java.time.Duration;
+
+/** The locks of tables and the advisory locks that the statements of a transaction ask for. */
+record ExplicitLocks(Transaction transaction, Workers.Pause pause) implements AdvisoryLocks {
+    @Override
+    public boolean lock(Lock lock, Duration patience, Execution execution) {
+        transaction.requireRoomForLocks(1);
+        return transaction.locks().lockRecorded(lock, new Contention(pause, execution, patience));
+    }
+
+    Outcome lock(Plan.LockingTables plan, Execution execution) {
+        TransactionOptions options = execution.options().transactions();
+        Contention waiting = new Contention(pause, execution, plan.waits() ? options.lockTimeout() : Duration.ZERO);
+        if (!options.locksWrites()) {
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.NOT_LOCKED, "LOCK TABLE holds up only the writers that have writeLocks=true"));
+        }
+        return execution.apply(() -> {
+            plan.locks().forEach(lock -> transaction.locks().lockTable(lock, waiting));
+            return new Outcome.Done();
+        });
+    }
+}
