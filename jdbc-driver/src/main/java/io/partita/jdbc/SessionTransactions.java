@@ -406,8 +406,8 @@ final class SessionTransactions {
 
     /** Forgets what was written. After a commit, whatever came of it, there is nothing to do. */
     void rollback() {
-        failedBy = null;
         discard();
+        failedBy = null;
     }
 
     /** No savepoint can be set after an error, so the transaction can work again. */

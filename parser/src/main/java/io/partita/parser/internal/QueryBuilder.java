@@ -132,8 +132,8 @@ final class QueryBuilder {
 
     CommonTable commonTable(PartitaParser.CommonTableContext table) {
         return new CommonTable(
-                builders.names().name(table.identifier()),
-                builders.names().optionalColumns(table.columnNames()),
+                builders.aliases().name(table.identifier()),
+                builders.aliases().optionalColumns(table.columnNames()),
                 table.query() == null ? builders.writes().inner(table) : query(table.query()),
                 table.MATERIALIZED() == null && table.NOT_MATERIALIZED() == null
                         ? Optional.empty()

@@ -89,7 +89,7 @@ final class FromBinder {
             return table(table);
         } else if (relation instanceof Derived derived) {
             Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
-            return columns(name, relations.open(derived.query(), outer).renamed(relations.aliases(derived.columns())));
+            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns()));
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {

@@ -16,7 +16,6 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnLabels;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -174,13 +173,6 @@ public final class RelationBinder {
         return readsOuter
                 ? body(union(values.rows()), outer, false)
                 : new ConstantQueryBinder(binding).relation(values);
-    }
-
-    /** A list of column names behind the alias of a query, as the dialect reads it. */
-    List<Identifier> aliases(List<Identifier> names) {
-        return binding.options().dialect().has(Meaning.POSTGRESQL_NAMES)
-                ? names.stream().map(Identifier::folded).toList()
-                : names;
     }
 
     private QueryBody union(List<Expression.RowValue> rows) {
