@@ -12,6 +12,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.Sequence;
@@ -31,6 +32,7 @@ import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -262,17 +264,16 @@ final class TableDraft {
         KeySchema any = before == null || before.isSqlTable()
                 ? new KeySchema(new KeyAttribute(PackedKey.ROW_ID, AttributeType.B), null)
                 : before.definition().key();
-        return new ColumnScope(
-                name,
-                TableColumns.of(
+        List<Column> known = TableColumns.of(
                         new TableDefinition(
                                 name,
                                 any,
                                 columns.stream().map(slot -> slot.definition).toList(),
                                 indexes,
                                 Map.of()),
-                        declarations()));
-    }
+                        declarations());
+boolean hasJson = binding.has(Meaning.JSON_VALUES) && (before == null || before.isSqlTable());
+return new ColumnScope(name, hasJson ? known.stream().map(Column::withJsonType).toList() : known); }
 
     /**
      * An expression of a rule as the text that is stored.

@@ -4,12 +4,14 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
@@ -64,7 +66,7 @@ public final class ComparedOperands {
     }
 
     /** The same as {@link #of} for an operator that asks which value is less. */
-    List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) {
+    List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) { if (expressions.binding().has(Meaning.TYPED_ARRAYS) && bound.stream().anyMatch(expressions::isSqlArray)) { throw BindingRefusals.unsupported("arrays take = and <>, but no test of their order; compare their elements", written.get(0).position()); }
         return types.enums().ordered(of(written, bound), types.enums().among(bound));
     }
 

@@ -6,6 +6,7 @@ import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
 import io.partita.planner.model.type.ValueForm;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,10 @@ public record Column(
                 : TypeName.quoted(userType.name()) + (enumType() != null && type == SqlType.LIST ? "[]" : "");
     }
 
-    Column with(Declarations table) {
+    /** The same with the type that a SQL table gives to JSON and JSONB. */
+public Column withJsonType() { return TypeNames.ofCast(declaredType) == SqlType.JSON ? new Column(name, SqlType.JSON, declaredType, origin, isRequired, byDefault, userType, generated) : this; }
+
+Column with(Declarations table) {
         return new Column(
                 name,
                 type,
