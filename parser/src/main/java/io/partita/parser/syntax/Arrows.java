@@ -17,6 +17,11 @@ public final class Arrows {
                         : !step.isSubscript());
     }
 
+    /** A step that the binder has made up has the position of its whole path. */
+    public static boolean isWritten(PathStep step, Expression path) {
+        return step.position().offset() > path.position().offset();
+    }
+
     /** Whether a cast stands for {@code ->>}. */
     public static boolean isText(Expression.Cast cast) {
         return cast.type().position().equals(cast.position()) && endsWithArrow(cast.operand());
@@ -38,6 +43,8 @@ public final class Arrows {
 
     private static boolean endsWithArrow(Expression value) {
         List<PathStep> steps = steps(value);
-        return !steps.isEmpty() && isArrow(steps.get(steps.size() - 1));
+        return !steps.isEmpty()
+                && isArrow(steps.get(steps.size() - 1))
+                && isWritten(steps.get(steps.size() - 1), value);
     }
 }

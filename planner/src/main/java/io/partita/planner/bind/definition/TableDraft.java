@@ -265,15 +265,13 @@ final class TableDraft {
                 ? new KeySchema(new KeyAttribute(PackedKey.ROW_ID, AttributeType.B), null)
                 : before.definition().key();
         List<Column> known = TableColumns.of(
-                        new TableDefinition(
-                                name,
-                                any,
-                                columns.stream().map(slot -> slot.definition).toList(),
-                                indexes,
-                                Map.of()),
-                        declarations());
-boolean hasJson = binding.has(Meaning.JSON_VALUES) && (before == null || before.isSqlTable());
-return new ColumnScope(name, hasJson ? known.stream().map(Column::withJsonType).toList() : known); }
+                new TableDefinition(
+                        name, any, columns.stream().map(slot -> slot.definition).toList(), indexes, Map.of()),
+                declarations());
+        boolean hasJson = binding.has(Meaning.JSON_VALUES) && (before == null || before.isSqlTable());
+        return new ColumnScope(
+                name, hasJson ? known.stream().map(Column::withJsonType).toList() : known);
+    }
 
     /**
      * An expression of a rule as the text that is stored.

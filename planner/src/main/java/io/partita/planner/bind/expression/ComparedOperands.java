@@ -66,7 +66,12 @@ public final class ComparedOperands {
     }
 
     /** The same as {@link #of} for an operator that asks which value is less. */
-    List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) { if (expressions.binding().has(Meaning.TYPED_ARRAYS) && bound.stream().anyMatch(expressions::isSqlArray)) { throw BindingRefusals.unsupported("arrays take = and <>, but no test of their order; compare their elements", written.get(0).position()); }
+    List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) {
+        if (expressions.binding().has(Meaning.TYPED_ARRAYS) && bound.stream().anyMatch(expressions::isSqlArray)) {
+            throw BindingRefusals.unsupported(
+                    "arrays take = and <>, but no test of their order; compare their elements",
+                    written.get(0).position());
+        }
         return types.enums().ordered(of(written, bound), types.enums().among(bound));
     }
 

@@ -51,7 +51,9 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
 
     private @Nullable Scalar path(PathExpression path) {
         List<PathStep> steps = path.steps();
-        int names = (int) steps.stream().takeWhile(step -> !isOperator(step)).count();
+        int names = (int) steps.stream()
+                .takeWhile(step -> !isOperator(step) || !Arrows.isWritten(step, path))
+                .count();
         if (names == steps.size() || names > 1) {
             return null;
         }

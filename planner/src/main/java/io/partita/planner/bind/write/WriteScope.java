@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of the table that an UPDATE or DELETE writes. A subquery stands for an attribute of its own, which the query
@@ -92,6 +93,15 @@ final class WriteScope extends ForwardingScope {
     @Override
     public ValueOrigin valueOrigin(Scalar leaf) {
         return column(leaf).map(ColumnDescription::origin).orElseGet(() -> table.valueOrigin(leaf));
+    }
+
+    /** The list of a subquery is a SQL array, as it is in a query. */
+    @Override
+    public @Nullable String declaredType(Scalar leaf) {
+        return column(leaf)
+                .filter(column -> column.type() == SqlType.LIST)
+                .map(column -> column.type().sqlName())
+                .orElseGet(() -> table.declaredType(leaf));
     }
 
     /** The result of the subquery that a scalar stands for. */

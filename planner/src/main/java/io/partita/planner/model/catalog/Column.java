@@ -65,9 +65,13 @@ public record Column(
     }
 
     /** The same with the type that a SQL table gives to JSON and JSONB. */
-public Column withJsonType() { return TypeNames.ofCast(declaredType) == SqlType.JSON ? new Column(name, SqlType.JSON, declaredType, origin, isRequired, byDefault, userType, generated) : this; }
+    public Column withJsonType() {
+        return TypeNames.ofCast(declaredType) == SqlType.JSON
+                ? new Column(name, SqlType.JSON, declaredType, origin, isRequired, byDefault, userType, generated)
+                : this;
+    }
 
-Column with(Declarations table) {
+    Column with(Declarations table) {
         return new Column(
                 name,
                 type,

@@ -11,6 +11,8 @@ import java.util.List;
 
 /** Reads the rows of a result as cells, each value as what it is, whatever the column is declared to be. */
 public final class CellReader {
+    private static final String JSON_NULL = "null";
+
     private final PartitaResultSet rows;
     private final List<String> labels = new ArrayList<>();
     /** Whether the column is a date or time, which an item may hold as a number. */
@@ -45,8 +47,11 @@ public final class CellReader {
         if (stored == null) {
             return rows.wasMissing() ? Cell.MISSING : Cell.NULL;
         }
-        if (stored instanceof String) {
-            // A string in a JSON column gets its quotes.
+        if (stored instanceof String
+                || (stored instanceof byte[] bytes
+                        && bytes.length == JSON_NULL.length()
+                        && JSON_NULL.equals(rows.getString(column)))) {
+            // A string in a JSON column gets its quotes, and JSON's null is stored as a binary.
             return Cell.of(rows.getString(column));
         }
         boolean isEncodedTime = stored instanceof Number && temporal.get(column - 1);

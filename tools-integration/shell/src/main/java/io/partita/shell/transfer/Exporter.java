@@ -109,13 +109,15 @@ public final class Exporter {
      */
     public long table(String table, FileForm form) throws SQLException, IOException {
         expectedRows = expectedRows(table);
+        JsonColumns json =
+                form == FileForm.DYNAMODB_JSON ? new JsonColumns(Set.of()) : JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
-            forEachItem(table, item -> write(item, form));
+            forEachItem(table, item -> write(json.withNulls(item), form));
         } else {
             List<String> columns = attributes(table);
             printer.columns(columns);
-            JsonColumns json = JsonColumns.of(connection, table);
-            forEachItem(table, item -> {
+            forEachItem(table, stored -> {
+                Map<?, ?> item = json.withNulls(stored);
                 printer.row(cells(json.quoted(item), columns));
                 item.forEach((name, value) -> losses.add(String.valueOf(name), value));
                 wroteRow();

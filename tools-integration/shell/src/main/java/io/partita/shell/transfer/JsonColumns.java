@@ -3,12 +3,15 @@ package io.partita.shell.transfer;
 import io.partita.shell.json.JsonValues;
 import io.partita.shell.print.JsonText;
 import io.partita.shell.session.NamePattern;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +24,7 @@ record JsonColumns(Set<String> names) {
         Set<String> names = new HashSet<>();
         try (ResultSet rows = metadata.getColumns(null, null, NamePattern.of(table, metadata), "%")) {
             while (rows.next()) {
-                if (rows.getString("TYPE_NAME").startsWith("JSON")) {
+                if (rows.getString("TYPE_NAME").toUpperCase(Locale.ROOT).startsWith("JSON")) {
                     names.add(rows.getString("COLUMN_NAME"));
                 }
             }
@@ -41,5 +44,20 @@ record JsonColumns(Set<String> names) {
             }
         }
         return quoted;
+    }
+
+    /** The item with NULL for JSON's null, which the dialect postgresql stores as a binary. */
+    Map<?, ?> withNulls(Map<?, ?> item) {
+        if (names.isEmpty()) {
+            return item;
+        }
+        Map<Object, @Nullable Object> plain = new LinkedHashMap<>(item);
+        for (String name : names) {
+            if (item.get(name) instanceof byte[] bytes
+                    && Arrays.equals(bytes, "null".getBytes(StandardCharsets.UTF_8))) {
+                plain.put(name, null);
+            }
+        }
+        return plain;
     }
 }

@@ -72,6 +72,15 @@ class PostgresqlDocumentsTest {
         }
     }
 
+    @Test
+    void anIndexOfAMemberNeedsNoScan() throws SQLException {
+        try (Connection connection = filled("&scanLimitUnits=0");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE INDEX by_first ON things ((j -> 'a' ->> 0))");
+            assertThat(finds(connection, "j -> 'a' ->> 0 = ?", "1")).isTrue();
+        }
+    }
+
     private static boolean finds(Connection connection, String condition, Object value) throws SQLException {
         try (PreparedStatement query = connection.prepareStatement("SELECT id FROM things WHERE " + condition)) {
             query.setObject(1, value);
