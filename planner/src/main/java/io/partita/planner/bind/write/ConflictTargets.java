@@ -6,11 +6,12 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.OnConflict;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnScope;
+import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
-import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
@@ -41,7 +42,7 @@ final class ConflictTargets {
     }
 
     /** @throws QueryException INVALID_STATEMENT if nothing keeps the columns unique */
-    static ConflictTarget of(OnConflict clause, SqlTable table, SqlCatalog catalog) {
+    static ConflictTarget of(OnConflict clause, SqlTable table, Binding binding) {
         List<TableConstraint.Unique> uniques = table.rules().all(TableConstraint.Unique.class).stream()
                 .filter(TableConstraint::isEnforced)
                 .toList();
@@ -53,7 +54,7 @@ final class ConflictTargets {
                             : Stream.empty())
                     .toList();
             if (names.size() < conflict.parts().size()) {
-                return ofExpressions(conflict, uniques, table, catalog);
+                return ofExpressions(conflict, uniques, table, binding);
             }
             Set<String> columns = names.stream()
                     .map(name -> StatementNames.declared(table, name)
@@ -97,15 +98,22 @@ final class ConflictTargets {
     }
 
     private static ConflictTarget ofExpressions(
-            Statement.ConflictOf conflict, List<TableConstraint.Unique> uniques, SqlTable table, SqlCatalog catalog) {
+            Statement.ConflictOf conflict, List<TableConstraint.Unique> uniques, SqlTable table, Binding binding) {
         ColumnScope columns = new ColumnScope(table.name(), table.columns(), table::holdsInstants);
-        Function<Stream<String>, Set<Scalar>> bound = texts -> texts.map(
-                        text -> withoutTextCasts(columns.binder(text, catalog).bind(RuleText.parse(text))))
+        Function<Stream<String>, Set<Scalar>> bound = texts -> texts.map(text ->
+                        withoutTextCasts(columns.binder(text, binding.catalog()).bind(RuleText.parse(text))))
                 .collect(Collectors.toSet());
-        Set<Scalar> parts = bound.apply(conflict.parts().stream().map(StatementFormatter::format));
-        List<TableConstraint.Unique> matching = uniques.stream()
-                .filter(unique -> parts.equals(bound.apply(unique.parts().stream())))
-                .toList();
+        // The index may have been made in the dialect of this statement, or in the dialect sql.
+        List<TableConstraint.Unique> matching = Stream.of(
+                        conflict.parts().stream().map(new DialectBinder(binding, columns)::stored),
+                        conflict.parts().stream())
+                .map(parts -> bound.apply(parts.map(StatementFormatter::format)))
+                .map(parts -> uniques.stream()
+                        .filter(unique -> parts.equals(bound.apply(unique.parts().stream())))
+                        .toList())
+                .filter(found -> !found.isEmpty())
+                .findFirst()
+                .orElse(List.of());
         if (matching.isEmpty()) {
             throw BindingRefusals.invalid(
                     "no unique index has exactly these expressions; create one, or write ON CONFLICT alone",

@@ -124,7 +124,7 @@ public final class InsertBinder {
                 defaults,
                 conflict,
                 insert.onConflict()
-                        .map(clause -> ConflictTargets.of(clause, table, binding.catalog()))
+                        .map(clause -> ConflictTargets.of(clause, table, binding))
                         .orElse(WritePlan.ConflictTarget.KEY),
                 conflict == Conflict.UPDATE ? conflictUpdate() : null,
                 returning.bind(insert.returning(), ReturningBinder.WriteKind.INSERT));
