@@ -47,9 +47,10 @@ class ExplicitLocksTest extends TwoConnections {
                 "SELECT pg_advisory_lock(7), pg_catalog.pg_advisory_lock(7), pg_advisory_lock_shared(8)",
                 "ROLLBACK");
         assertThat(is(one, "pg_advisory_unlock(7)")).isTrue();
-        assertThat(is(other, "pg_try_advisory_lock(7) OR pg_try_advisory_xact_lock(8) OR pg_advisory_unlock(7)"))
+        assertThat(is(other, "pg_try_advisory_lock(7) OR pg_advisory_unlock(7)"))
                 .isFalse();
-        assertThat(is(other, "pg_try_advisory_lock(0, 7) AND pg_try_advisory_xact_lock_shared(8)"))
+        assertThat(is(other, "pg_try_advisory_xact_lock(8)")).isFalse();
+        assertThat(is(other, "pg_try_advisory_xact_lock(0, 7) AND pg_try_advisory_xact_lock_shared(8)"))
                 .isTrue();
         assertThat(is(one, "pg_advisory_unlock(7)")).isTrue();
         assertThat(is(other, "pg_try_advisory_lock(7)")).isTrue();
