@@ -31,6 +31,23 @@ final class ForeignSpellings {
     private static final Set<Integer> BEFORE_COLUMN =
             Set.of(PartitaLexer.ADD, PartitaLexer.ALTER, PartitaLexer.COLUMN, PartitaLexer.MODIFY);
 
+    /** The words that are not reserved, and yet stand before a value. */
+    private static final Set<Integer> BEFORE_VALUE = Set.of(
+            PartitaLexer.BY,
+            PartitaLexer.ILIKE,
+            PartitaLexer.ESCAPE,
+            PartitaLexer.SYMMETRIC,
+            PartitaLexer.ASYMMETRIC,
+            PartitaLexer.LEADING,
+            PartitaLexer.TRAILING,
+            PartitaLexer.BOTH,
+            PartitaLexer.PLACING,
+            PartitaLexer.FOR,
+            PartitaLexer.VALUE,
+            PartitaLexer.ROWS,
+            PartitaLexer.RANGE,
+            PartitaLexer.GROUPS);
+
     /** A longer number is the place of no element. */
     private static final int INDEX_DIGITS = 9;
 
@@ -169,7 +186,9 @@ final class ForeignSpellings {
                 || (Words.isWord(type)
                         && !Words.isReserved(type)
                         && type != PartitaLexer.DEFAULT
-                        && (isDefinition || followsCast(at) || tokens.type(at - 1) == PartitaLexer.DOT));
+                        && ((isDefinition && !BEFORE_VALUE.contains(type))
+                                || followsCast(at)
+                                || tokens.type(at - 1) == PartitaLexer.DOT));
     }
 
     /** {@code tags VARCHAR(9) ARRAY} and {@code tags INT ARRAY}. In {@code tags ARRAY}, the word is the whole type. */
