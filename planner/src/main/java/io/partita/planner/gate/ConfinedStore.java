@@ -1,5 +1,6 @@
 package io.partita.planner.gate;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
@@ -38,6 +39,12 @@ final class ConfinedStore extends ForwardingStore {
         this.table = prefix + table;
         this.parents = parents;
         this.owners = new GuardOwners(store);
+    }
+
+    /** The owner of a change may live in another process, so only its heartbeat shows whether it has died. */
+    @Override
+    public Capabilities capabilities() {
+        return super.capabilities().synchronous();
     }
 
     private boolean isOwn(String name) {

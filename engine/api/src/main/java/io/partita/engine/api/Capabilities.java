@@ -141,6 +141,24 @@ public record Capabilities(
                 areOffered);
     }
 
+    /** The same for a store that begins no request without waiting. A query layer then expects clients in other processes. */
+    public Capabilities synchronous() {
+        return new Capabilities(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                false,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                spacesExpiryChanges,
+                orderedKeys);
+    }
+
     /** Whether the store keeps the rules of tables for all clients. The gate needs the same feature level as ordered keys. */
     public boolean hasGate() {
         return orderedKeys;

@@ -9,6 +9,7 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
@@ -129,9 +130,10 @@ public final class ClientWrite {
         for (String name : names) {
             if (!table.definition().key().contains(name)) {
                 derived.put(name, row.get(name));
-            } else if (before == null
-                    || TableKeys.placing(table).stream()
-                            .anyMatch(column -> !Objects.equals(before.get(column), row.get(column)))) {
+            } else if (isStrict
+                    && (before == null
+                            || TableKeys.placing(table).stream()
+                                    .anyMatch(column -> !Objects.equals(before.get(column), row.get(column))))) {
                 throw StoreException.validation("One or more parameter values were invalid: The key attribute " + name
                         + " is made of "
                         + (Hidden.isName(name)
@@ -144,7 +146,9 @@ public final class ClientWrite {
             }
         }
         after = Item.of(row);
-        if (isStrict) {
+        if (!isStrict && after.sizeBytes() > ItemSize.MAX_ITEM_BYTES) {
+            after = withoutChangedIndexKeys(after);
+        } else if (isStrict) {
             Set<String> assigned = before != null && asked instanceof WriteRequest.UpdateItem update
                     ? Watched.assigned(update.update())
                     : null;
@@ -155,6 +159,14 @@ public final class ClientWrite {
                     arguments);
             table.rowRules().check(after, arguments);
         }
+    }
+
+    /** An item that has no room for the hidden keys of indexes is still stored. */
+    private Item withoutChangedIndexKeys(Item full) {
+        derived.replaceAll((name, value) -> Hidden.isName(name) ? null : value);
+        Map<String, AttributeValue> row = new HashMap<>(full.attributes());
+        row.keySet().removeIf(name -> Hidden.isName(name) && derived.containsKey(name));
+        return Item.of(row);
     }
 
     private Map<String, AttributeValue> completed(Item given) {

@@ -16,6 +16,7 @@ import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.RestoredRules;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.tck.sql.golden.ClusterHome;
 import java.nio.file.Path;
@@ -287,13 +288,36 @@ class GateTest {
     @Test
     void aPackedKeyAgreesWithItsColumns() {
         clients.run(
-                "CREATE TABLE wide (a INT, b INT, c INT, m INT UNIQUE, PRIMARY KEY (a, b, c))",
+                "CREATE TABLE wide (a INT, b INT, c INT, m INT UNIQUE, PRIMARY KEY (a, b, c))" + ALWAYS,
                 "INSERT INTO wide VALUES (1, 2, 3, 4)");
         String put = clients.send("Scan", "{'TableName':'wide'}")
                 .replaceAll(".*\\[(.*)].*", "{'TableName':'wide','Item':$1}");
         assertThat(clients.send("PutItem", put.replace("'3'", "'9'"))).contains("is made of b, c");
         assertThat(clients.send("PutItem", put.replace("'4'", "'5'"))).isEqualTo(DONE);
         assertThat(clients.sql("INSERT INTO wide VALUES (1, 1, 1, 5)")).startsWith("!23505");
+
+        clients.run("ALTER TABLE wide SET (constraints = 'sql')");
+        assertThat(clients.send("PutItem", put.replace("'3'", "'9'"))).isEqualTo(DONE);
+        assertThat(clients.sql("SELECT * FROM wide")).isEqualTo("1|2|9|4");
+        assertThat(clients.sql("INSERT INTO wide VALUES (1, 1, 1, 4)")).startsWith("!23505");
+    }
+
+    @Test
+    void theLimitsOfSizeApplyToWhatTheClientSends() {
+        clients.run("CREATE TABLE items (id INT PRIMARY KEY, a INT, t TEXT)", "CREATE INDEX twice ON items ((a * 2))");
+        String text = "x".repeat(400 * 1024 - 10);
+        assertThat(List.of(
+                        clients.send("PutItem", putOf("items", "id=1 a=1 t=@").replace("@", text)),
+                        clients.update("items", 1, "SET a = :v", ":v=2"),
+                        clients.update("items", 1, "SET t = :v", ":v=short")))
+                .containsOnly(DONE);
+        assertThat(clients.sql("SELECT id FROM items WHERE a * 2 = 4")).isEqualTo("1");
+
+        String puts = IntStream.range(0, 11)
+                .mapToObj(id -> "{'Put':" + putOf("items", "id=" + id + " t=@").replace("@", text) + "}")
+                .collect(Collectors.joining(","));
+        assertThat(clients.send("TransactWriteItems", "{'TransactItems':[" + puts + "]}"))
+                .contains("cannot exceed 4MB");
     }
 
     @Test
@@ -325,10 +349,14 @@ class GateTest {
 
     /** Leaves the change of a client that has died before its first step. */
     private void abandon(List<String> removed, List<String> discarded) {
+        hold(PendingChange.RELEASED, removed, discarded);
+    }
+
+    private void hold(long heartbeat, List<String> removed, List<String> discarded) {
         TableDescription table = store.describeTable("items");
-        TableSchema schema = table.definition().schema();
+        TableSchema schema = RestoredRules.settled(table.definition().schema());
         PendingChange change = new PendingChange(
-                "gone", PendingChange.RELEASED, PendingChange.Steps.undoing(removed, true, discarded, schema));
+                "elsewhere", heartbeat, PendingChange.Steps.undoing(removed, true, discarded, schema));
         store.updateTable(new TableUpdate.Alter(
                 "items",
                 "items",
@@ -350,6 +378,25 @@ class GateTest {
         abandon(List.of(), List.of("others"));
         assertThat(clients.put("items", "id=3")).contains("run CHECK TABLE");
         assertThat(store.listTables()).contains("others");
+    }
+
+    @Test
+    void theChangeOfAnotherProcessIsNotTakenFromIt() {
+        clients.run("CREATE TABLE items (id INT PRIMARY KEY, m INT UNIQUE, n INT)" + ALWAYS);
+        hold(1, List.of("n"), List.of());
+        AtomicInteger throttled = new AtomicInteger();
+        // Four writes may wait, so the refusal of the fifth shows that they do.
+        Clients.together(5, id -> {
+            if (clients.put("items", "id=" + id).contains("ALTER TABLE is changing")
+                    && throttled.incrementAndGet() == 1) {
+                assertThat(TableRules.of(store.definition("items").schema())
+                                .change()
+                                .owner())
+                        .isEqualTo("elsewhere");
+                abandon(List.of("n"), List.of());
+            }
+        });
+        assertThat(throttled).hasPositiveValue();
     }
 
     @Test
