@@ -6,8 +6,8 @@ public enum QueryErrorCode {
     SYNTAX("42601"),
     /** A statement that the language has and this version does not execute yet. */
     NOT_SUPPORTED_YET("42P99"),
-    /** Something that PostgreSQL has and Partita leaves out. */
-    NOT_SUPPORTED("0A000"),
+    /** Something that PostgreSQL has and Partita leaves out. At the usual 0A000, a pool would discard the connection. */
+    NOT_SUPPORTED("0AP02"),
     UNKNOWN_TABLE("42P01"),
     UNKNOWN_INDEX("42704"),
     UNKNOWN_COLUMN("42703"),

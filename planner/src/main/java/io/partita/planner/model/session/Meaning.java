@@ -2,7 +2,7 @@ package io.partita.planner.model.session;
 
 /** A point in which PostgreSQL differs from the dialect {@code sql}. Code asks a dialect for one of these, and never for its name. */
 public enum Meaning {
-    /** What Partita leaves out is refused with 0A000, and not as a mistake in the statement. */
+    /** What Partita leaves out is refused with 0AP02, and not as a mistake in the statement. */
     UNSUPPORTED_STATE,
     /** A table may have several SERIAL columns, and ALTER TABLE renames sequences, views and indexes too.
      * An index on JSON, and INITIALLY DEFERRED on a unique constraint, only warn. */

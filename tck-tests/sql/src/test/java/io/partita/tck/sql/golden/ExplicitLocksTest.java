@@ -83,7 +83,7 @@ class ExplicitLocksTest extends TwoConnections {
         assertFails("42P01", one, "LOCK TABLE nothing");
         assertFails("42000", one, "SELECT pg_advisory_lock()", "SELECT pg_advisory_unlock_all(1)");
         assertFails(
-                "0A000",
+                "0AP02",
                 one,
                 "DELETE FROM rooms WHERE pg_try_advisory_lock(id)",
                 "SELECT pg_advisory_lock(1), pg_advisory_xact_lock(2)");
