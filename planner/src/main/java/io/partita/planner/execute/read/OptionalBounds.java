@@ -8,6 +8,7 @@ import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.ColumnRange;
 import io.partita.planner.model.path.RangeMatcher;
 import io.partita.planner.model.path.RangeOrder;
+import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.List;
@@ -16,27 +17,27 @@ import java.util.List;
 final class OptionalBounds {
     private OptionalBounds() {}
 
-    /** The range of this execution. The conditions stay in the remainder. */
-    static AccessPath.KeyRange applied(AccessPath.KeyRange path, AccessRead read) {
-        Scalar remainder = read.access().remainder();
-        if (remainder == null || !path.spansAll()) {
-            return path;
+    /** The access of this execution. The conditions stay in the remainder. */
+    static TableAccess applied(TableAccess access, Arguments arguments) {
+        Scalar remainder = access.remainder();
+        if (remainder == null || !(access.path() instanceof AccessPath.KeyRange path) || !path.spansAll()) {
+            return access;
         }
         List<Scalar> conjuncts = PredicateSimplifier.conjunctsOf(remainder).stream()
-                .flatMap(conjunct -> inForce(conjunct, read.arguments()).stream())
+                .flatMap(conjunct -> inForce(conjunct, arguments).stream())
                 .toList();
         ColumnRange range =
                 RangeMatcher.match(path.key(), conjuncts, KnownValues.CONSTANTS).range();
         if (!range.equal().isEmpty() || !range.excludesNull()) {
-            return path;
+            return access;
         }
         RangeOrder order = path.order();
-        return new AccessPath.KeyRange(
+        return access.withPath(new AccessPath.KeyRange(
                 path.key(),
                 range,
                 new RangeOrder(order.terms(), order.ascending(), false, order.timestamp(), order.cutOff()),
                 path.fetchesItems(),
-                path.rival());
+                path.rival()));
     }
 
     /** What an OR asks of a row once its constant alternatives are known. */

@@ -1,9 +1,13 @@
 package io.partita.planner.execute.read;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
@@ -15,8 +19,10 @@ import io.partita.planner.model.path.RangeOrder;
 import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +37,10 @@ final class RacingRanges implements Cursor<Item> {
     /** The rival begins after so many items have not qualified. */
     private static final int HEAD_START = 64;
 
-    /** The keys of the returned rows stay in memory, so a longer result has no race. */
+    /** The keys of the returned items stay in memory, so a longer result has no race. */
     private static final int MOST_ROWS = 10_000;
 
-    /** The rival is given up when it holds this part of the statement's memory. */
+    /** The race ends when it holds this part of the statement's memory. */
     private static final int MEMORY_SHARE = 8;
 
     private final AccessRead read;
@@ -45,14 +51,19 @@ final class RacingRanges implements Cursor<Item> {
     /** The first of the rival's items that qualify. */
     private final NavigableSet<Item> found;
 
+    private final Set<PrimaryKey> returned = new HashSet<>();
+    private @Nullable Item last;
+
     private Cursor<Item> ordered;
 
     /** Null before and after the race. */
     private @Nullable Cursor<Item> rival;
 
     private long misses;
+    private boolean isDecided;
+    private boolean hasRivalWon;
 
-    private RacingRanges(AccessRead read, AccessPath.KeyRange path) {
+    RacingRanges(AccessRead read, AccessPath.KeyRange path) {
         this.read = read;
         this.path = path;
         this.condition = TimeValues.settled(path.rival().condition(), read.arguments());
@@ -60,9 +71,7 @@ final class RacingRanges implements Cursor<Item> {
                 new MemoryBound(read.context().execution(), "to sort them", "choose one index with the hint INDEX");
         this.found = new TreeSet<>(this::compare);
         this.ordered = TableReader.open(
-                unfiltered(
-                        OptionalBounds.applied(path.withRival(null), read),
-                        read.access().hints()),
+                unfiltered(path.withRival(null), read.access().hints()),
                 read.context(),
                 read.demand().ofAboutAsManyItems());
     }
@@ -71,26 +80,40 @@ final class RacingRanges implements Cursor<Item> {
         return path.rival() != null && demand.expected() > 0 && demand.expected() <= MOST_ROWS;
     }
 
-    static Cursor<Item> open(AccessRead read, AccessPath.KeyRange path) {
-        return new DeduplicatedItems(
-                new RacingRanges(read, path),
-                path.key().target().tableKey(),
-                read.context().execution());
-    }
-
     @Override
     public @Nullable Item next() {
         Item item = ordered.next();
         while (item != null && !read.isTrue(condition, item)) {
-            if (++misses == HEAD_START) {
-                rival = openRival();
-            }
-            if (rival != null) {
-                take(rival.next());
+            if (!isDecided && ++misses >= HEAD_START) {
+                advanceRival();
             }
             item = ordered.next();
         }
+        if (item != null && !isDecided) {
+            last = item;
+            PrimaryKey key = keyOf(item);
+            returned.add(key);
+            hold(HeapSize.references(2) + HeapSize.of(key.partition()) + HeapSize.of(key.sort()));
+        }
         return item;
+    }
+
+    @Override
+    public boolean isReady() {
+        return hasRivalWon || ordered.isReady();
+    }
+
+    /** A user who may not read the rival's key gets the answer of the range. */
+    private void advanceRival() {
+        try {
+            rival = rival == null ? openRival() : rival;
+            take(rival.next());
+        } catch (QueryException failure) {
+            if (!(failure.getCause() instanceof StoreException cause) || cause.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            giveUpRival();
+        }
     }
 
     /** The scan policy bounds the range, and the range bounds the rival. Counting both would refuse what one scan may read. */
@@ -121,26 +144,51 @@ final class RacingRanges implements Cursor<Item> {
 
     private void take(@Nullable Item item) {
         if (item == null) {
-            closeRival();
-            ordered.close();
-            ordered = Cursor.of(List.copyOf(found));
+            takeOver();
         } else if (read.isTrue(condition, item) && position(item) != null && found.add(item)) {
-            long bytes = HeapSize.of(new ItemRow(item));
-            if (memory.held() + bytes > read.context().options().maxIntermediateBytes() / MEMORY_SHARE) {
-                closeRival();
-                found.clear();
-                memory.release();
-                return;
-            }
-            memory.add(bytes);
+            hold(HeapSize.of(new ItemRow(item)));
             if (found.size() > read.demand().items()) {
                 memory.remove(HeapSize.of(new ItemRow(found.pollLast())));
             }
         }
     }
 
+    private void hold(long bytes) {
+        if (memory.held() + bytes > read.context().options().maxIntermediateBytes() / MEMORY_SHARE) {
+            giveUpRival();
+        } else {
+            memory.add(bytes);
+        }
+    }
+
+    private void takeOver() {
+        found.removeIf(item -> returned.contains(keyOf(item)));
+        // Without a snapshot, the rival may have found a row that was written after the range had passed its place.
+        if (last != null && !found.isEmpty() && compareTerms(found.first(), last) < 0) {
+            giveUpRival();
+            return;
+        }
+        endRace();
+        ordered.close();
+        ordered = Cursor.of(List.copyOf(found));
+        hasRivalWon = true;
+    }
+
+    private PrimaryKey keyOf(Item item) {
+        return KeyValues.of(path.key().target().tableKey(), item);
+    }
+
     /** Ties come as in the range, so that the pages of an OFFSET fit together whichever side wins. */
     private int compare(Item left, Item right) {
+        int byTerms = compareTerms(left, right);
+        if (byTerms != 0) {
+            return byTerms;
+        }
+        int order = OrderedRange.compare(position(left), position(right));
+        return path.order().ascending() ? order : -order;
+    }
+
+    private int compareTerms(Item left, Item right) {
         for (RangeOrder.Term term : path.order().terms()) {
             Scalar value = path.key().columns().get(term.column()).part().value();
             int order =
@@ -149,8 +197,7 @@ final class RacingRanges implements Cursor<Item> {
                 return order;
             }
         }
-        int order = OrderedRange.compare(position(left), position(right));
-        return path.order().ascending() ? order : -order;
+        return 0;
     }
 
     private @Nullable AttributeValue known(Scalar scalar, Item item) {
@@ -164,7 +211,15 @@ final class RacingRanges implements Cursor<Item> {
         return target.key().valuesOf(target.tableKey(), item);
     }
 
-    private void closeRival() {
+    private void giveUpRival() {
+        endRace();
+        found.clear();
+        memory.release();
+    }
+
+    private void endRace() {
+        isDecided = true;
+        returned.clear();
         if (rival != null) {
             rival.close();
             rival = null;
@@ -173,8 +228,7 @@ final class RacingRanges implements Cursor<Item> {
 
     @Override
     public void close() {
-        closeRival();
+        giveUpRival();
         ordered.close();
-        memory.release();
     }
 }

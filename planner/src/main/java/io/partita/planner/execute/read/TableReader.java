@@ -28,7 +28,8 @@ public final class TableReader {
      * @throws io.partita.planner.model.error.QueryException if a key has the wrong type, the scan policy refuses, or the
      *     store fails
      */
-    public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand) {
+    public static Cursor<Item> open(TableAccess planned, ReadContext context, Demand demand) {
+        TableAccess access = OptionalBounds.applied(planned, context.arguments());
         AccessPath path = access.path();
         AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand);
         if (isOfOtherSegment(access)) {
@@ -42,9 +43,7 @@ public final class TableReader {
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.open(read, scan);
         } else if (path instanceof AccessPath.KeyRange range) {
-            return RacingRanges.applies(range, demand)
-                    ? RacingRanges.open(read, range)
-                    : RangeReader.open(read, OptionalBounds.applied(range, read));
+            return RacingRanges.applies(range, demand) ? new RacingRanges(read, range) : RangeReader.open(read, range);
         } else if (path instanceof AccessPath.Union union) {
             return UnitedItems.open(read, union);
         } else if (path instanceof AccessPath.Nothing) {

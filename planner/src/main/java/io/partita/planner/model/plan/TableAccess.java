@@ -38,6 +38,11 @@ public record TableAccess(
         return new TableAccess(path, filter, newRemainder, projection, consistent, estimate, considered, advice, hints);
     }
 
+    /** The same with another path, which reaches all items that qualify. */
+    public TableAccess withPath(AccessPath newPath) {
+        return new TableAccess(newPath, filter, remainder, projection, consistent, estimate, considered, advice, hints);
+    }
+
     /** Another path to items of the same table, under the same hints. */
     public TableAccess by(AccessChoice part) {
         return new TableAccess(

@@ -20,7 +20,6 @@ final class ProjectionApplication {
     private ProjectionApplication() {}
 
     static Item apply(List<Path> paths, Item item) {
-
         Map<String, AttributeValue> parts = new LinkedHashMap<>(paths.size() * 2);
         if (areTopLevel(paths)) {
             for (Path path : paths) {

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.estimates;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
 import java.sql.PreparedStatement;
@@ -76,6 +77,50 @@ class FirstRowsTest {
             client.script("BEGIN").script(writes).script(writes.replace("posts", "plain"));
             assertThat(client.run(query)).isEqualTo(client.run(query.replace("posts", "plain")));
             client.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void aRaceUnderAJoinNeedsNoMemoryForEachRow() throws SQLException {
+        try (Client tight = new Client(URL + "&maxIntermediateBytes=200000")) {
+            assertThat(
+                            tight.run(
+                                    "SELECT p.id FROM posts p JOIN users u ON u.id = author WHERE score > 0 AND p.id + u.id > 2495 ORDER BY p.id LIMIT 1"))
+                    .containsExactly("1998");
+        }
+    }
+
+    @Test
+    void aRaceShowsTheAttributesOfItsLaterRows() throws SQLException {
+        try (Client client = new Client(URL).script("""
+                CREATE TABLE notes (id NUMBER PARTITION KEY, n NUMBER, GLOBAL INDEX by_n (n)) WITH (ordered = true)
+                INSERT INTO notes (id, n) SELECT g, g FROM GENERATE_SERIES(1, 200) g
+                SELECT COUNT(*) FROM notes.by_n
+                """).describeAgain("notes")) {
+            // No sample can have the attributes of an open transaction.
+            client.script("BEGIN").script("UPDATE notes SET rare = 1 WHERE id IN (3, 193)");
+            for (int least : List.of(0, 190)) {
+                String query = "SELECT * FROM notes WHERE n > " + least + " ORDER BY id LIMIT 5";
+                assertThat(client.explained("if few rows qualify", query)).hasSize(1);
+                assertThat(client.statement().executeQuery(query).findColumn("rare"))
+                        .isEqualTo(3);
+            }
+            client.run("ROLLBACK");
+        }
+    }
+
+    @Test
+    void theScanPolicyJudgesTheRangeThatAParameterLeaves() throws SQLException {
+        try (Client frugal = new Client(URL + "&scanLimitUnits=2");
+                PreparedStatement rest = frugal.statement()
+                        .getConnection()
+                        .prepareStatement("SELECT id FROM posts WHERE ? IS NULL OR id > ? ORDER BY id")) {
+            rest.setInt(1, 1990);
+            rest.setInt(2, 1990);
+            assertThat(rest.executeQuery().next()).isTrue();
+
+            rest.setObject(1, null);
+            assertThatThrownBy(rest::executeQuery).hasMessageContaining("a wide range");
         }
     }
 

@@ -41,8 +41,9 @@ class RangePoliciesTest {
             {"Version": "2012-10-17", "Statement": [
               {"Effect": "Allow", "Action": ["dynamodb:Describe*", "dynamodb:List*"], "Resource": "*"},
               {"Effect": "Allow", "Action": ["dynamodb:GetItem", "dynamodb:Scan"],
-               "Resource": ["arn:aws:dynamodb:*:*:table/staff", "arn:aws:dynamodb:*:*:table/partly"]},
+               "Resource": ["arn:aws:dynamodb:*:*:table/staff", "arn:aws:dynamodb:*:*:table/partly", "arn:aws:dynamodb:*:*:table/crowd"]},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/staff/index/by_pay"},
+              {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/crowd/index/by_pay"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
                "Condition": {"StringEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
@@ -72,7 +73,9 @@ class RangePoliciesTest {
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         new SignedAuthentication(
                                 LiveIdentities.open(file, ServerOptions.ACCOUNT), InstantSource.system(), null)));
-        List.of("staff", "partly", "closed").forEach(table -> create(table, true));
+        List.of("staff", "partly", "closed", "crowd").forEach(table -> create(table, true));
+        assertThat(answer(ADMIN, "driver", "INSERT INTO crowd SELECT g, g, g FROM GENERATE_SERIES(4, 200) g"))
+                .isEmpty();
     }
 
     private static void create(String table, boolean isOrdered) {
@@ -110,6 +113,13 @@ class RangePoliciesTest {
     void theRightToScanTheTableSuffices(String expected, String query) {
         assertThat(answer(READER, "driver", query)).isEqualTo(expected);
         assertThat(answer(READER, "server", query)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"driver", "server"})
+    void aDeniedIndexTakesNoPartInARace(String execution) {
+        assertThat(answer(READER, execution, "SELECT id FROM crowd WHERE pay > 190 ORDER BY id LIMIT 2"))
+                .isEqualTo("191 192");
     }
 
     @ParameterizedTest
