@@ -217,6 +217,9 @@ final class GroupBinder {
 
     /** Returns the variant of an aggregate for the type of its operand. */
     AggregateFunction variant(AggregateFunction function, List<Scalar> operands) {
+        if (function.extremeOrder() != null && expressions.ignoresCase(operands.get(0))) {
+            return function.ignoringCase();
+        }
         return !operands.isEmpty() && types.of(operands.get(0)) == SqlType.INTERVAL ? function.ofIntervals() : function;
     }
 
@@ -315,7 +318,7 @@ final class GroupBinder {
             case LISTAGG -> SqlType.STRING;
             case ARRAY_AGG -> SqlType.LIST;
             case EVERY, SOME -> SqlType.BOOLEAN;
-            case MIN, MAX -> types.of(TimeComparison.unsorted(operands.get(0)));
+            case MIN, MAX, FOLDED_MIN, FOLDED_MAX -> types.of(TimeComparison.unsorted(operands.get(0)));
             case ANY_VALUE, SINGLE_VALUE, BIT_AND, BIT_OR, BIT_XOR, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
         };
     }

@@ -33,6 +33,9 @@ public enum AggregateFunction implements WindowFunction {
     INTERVAL_MIN,
     INTERVAL_MAX,
     INTERVAL_PERCENTILE,
+    /** The variants for a column that ignores case. */
+    FOLDED_MIN,
+    FOLDED_MAX,
     STDDEV_POP,
     STDDEV_SAMP,
     VAR_POP,
@@ -75,6 +78,15 @@ public enum AggregateFunction implements WindowFunction {
         };
     }
 
+    /** Returns the function that computes this one over a column that ignores case. */
+    public AggregateFunction ignoringCase() {
+        return switch (this) {
+            case MIN -> FOLDED_MIN;
+            case MAX -> FOLDED_MAX;
+            default -> this;
+        };
+    }
+
     /** Returns the types that the first operand may have; empty if it may have any. */
     public List<AttributeType> operandTypes() {
         return switch (this) {
@@ -91,6 +103,8 @@ public enum AggregateFunction implements WindowFunction {
         return switch (this) {
             case MAX -> ValueOrder.ASCENDING;
             case MIN -> ValueOrder.ASCENDING.reversed();
+            case FOLDED_MAX -> FoldedCase.ORDER;
+            case FOLDED_MIN -> FoldedCase.ORDER.reversed();
             case INTERVAL_MAX ->
                 Comparator.comparing(value -> Interval.of(value).length());
             case INTERVAL_MIN ->

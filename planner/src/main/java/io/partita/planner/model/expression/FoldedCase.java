@@ -1,6 +1,7 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,10 @@ public enum FoldedCase implements ScalarFunction {
 
     /** The name of the type. */
     public static final String TYPE = "VARCHAR_IGNORECASE";
+
+    /** Case decides only between equal texts, so that MIN and MAX do not depend on the order of the rows. */
+    static final Comparator<AttributeValue> ORDER =
+            Comparator.comparing(FoldedCase::fold, ValueOrder.ASCENDING).thenComparing(ValueOrder.ASCENDING);
 
     public static Scalar of(Scalar text) {
         return new Scalar.Call(FOLD, List.of(text));

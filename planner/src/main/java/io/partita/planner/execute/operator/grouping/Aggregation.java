@@ -90,7 +90,7 @@ public final class Aggregation {
     /** About what an accumulator takes on the heap, without the values that it counts itself. */
     long accumulatorBytes() {
         long function = switch (call.function()) {
-            case COUNT, MIN, MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
+            case COUNT, MIN, MAX, FOLDED_MIN, FOLDED_MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
             case SUM, AVG, GROUPING -> 80;
             case INTERVAL_SUM, INTERVAL_AVG -> 176;
             default -> call.function().takesPairs() ? 288 : 144;
@@ -122,7 +122,7 @@ public final class Aggregation {
     boolean isDistinct() {
         return call.distinct()
                 && switch (call.function()) {
-                    case MIN, MAX, EVERY, SOME, ANY_VALUE -> false;
+                    case MIN, MAX, FOLDED_MIN, FOLDED_MAX, EVERY, SOME, ANY_VALUE -> false;
                     default -> operand != null;
                 };
     }
@@ -151,7 +151,8 @@ public final class Aggregation {
             case COUNT -> new Count();
             case SUM, AVG -> new Sum(function == AggregateFunction.AVG);
             case INTERVAL_SUM, INTERVAL_AVG -> new IntervalSum(function == AggregateFunction.INTERVAL_AVG);
-            case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX -> new Extreme(Objects.requireNonNull(extremeOrder()), memory);
+            case MIN, MAX, INTERVAL_MIN, INTERVAL_MAX, FOLDED_MIN, FOLDED_MAX ->
+                new Extreme(Objects.requireNonNull(extremeOrder()), memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP -> new Variance(function);
             case COVAR_POP, COVAR_SAMP, CORR, REGR_SLOPE, REGR_INTERCEPT, REGR_R2 -> new Covariance(function);
             case BIT_AND -> new CombinedBits(BigInteger::and);
