@@ -69,7 +69,8 @@ final class RangeReader {
     }
 
     private Cursor<Item> items() {
-        Cursor<Item> items = entries();
+        Cursor<Item> items =
+                OffsetWarning.watching(entries(), path, read.context().execution());
         IndexDefinition index = target.index();
         if (index != null && path.fetchesItems()) {
             items = FetchedItems.of(read, target.table(), List.of(index), items, this::isInRange);

@@ -143,6 +143,16 @@ public enum TimeKeys implements ScalarFunction {
                 && (text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
     }
 
+    /** Whether a timestamp ends in an offset other than that of UTC, so that its text sorts hours away from its time. */
+    public static boolean hasOtherOffset(String text) {
+        for (int at = Math.max(SECOND - 3, text.length() - "+02:00".length()); at < text.length() - 2; at++) {
+            if (text.charAt(at) == '+' || text.charAt(at) == '-') {
+                return text.chars().skip(at).anyMatch(digit -> digit >= '1' && digit <= '9');
+            }
+        }
+        return false;
+    }
+
     /** Whether two keys of one kind are in different seconds, so that their texts have the order of their times. */
     public static boolean areApart(String one, String other) {
         if (!hasSeconds(one) || !hasSeconds(other) || one.charAt(DATE) != 'T' || other.charAt(DATE) != 'T') {
