@@ -78,6 +78,13 @@ final class ContextualWords {
                 }
             }
             case PartitaLexer.FOR -> {
+                // SEARCH and CYCLE end with a name, which an UPDATE may follow.
+                if (tokens.type(at - 1) == PartitaLexer.USING
+                        || (tokens.type(at - 1) == PartitaLexer.SET
+                                && (tokens.type(at - 3) == PartitaLexer.BY
+                                        || tokens.type(at - 3) == PartitaLexer.COMMA))) {
+                    return;
+                }
                 if (beginsLock(tokens.type(at + 1), tokens.type(at + 2))
                         || (tokens.type(at + 1) == PartitaLexer.SHARE && endsSubquery(tokens, at + 2))) {
                     tokens.setType(at, PartitaLexer.LOCK_FOR);

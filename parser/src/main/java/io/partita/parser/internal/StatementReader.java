@@ -33,6 +33,8 @@ public final class StatementReader {
         TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source, false);
         if (spelling.isPostgresql()) {
             ForeignSpellings.readMissingAsName(tokens);
+        } else {
+            ForeignSpellings.keepSubscriptsConstant(tokens);
         }
         Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
         if (foreign != null) {

@@ -99,7 +99,9 @@ final class UnsupportedStatements {
                     && next == PartitaLexer.LPAREN
                     && source.text(tokens.get(at)).equalsIgnoreCase("INHERITS")) {
                 throw source.unsupported(tokens.get(at), INHERITANCE);
-            } else if (type == PartitaLexer.EXCLUDE && next == PartitaLexer.USING) {
+            } else if (type == PartitaLexer.EXCLUDE
+                    && next == PartitaLexer.USING
+                    && tokens.type(at - 1) != PartitaLexer.INDEX) {
                 throw source.unsupported(
                         tokens.get(at),
                         "exclusion constraints are not supported; use UNIQUE, or check in a SERIALIZABLE transaction");

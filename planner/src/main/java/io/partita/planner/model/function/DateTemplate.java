@@ -119,6 +119,7 @@ final class DateTemplate {
                 trimmed = true;
                 at += 2;
             } else if (pattern.regionMatches(true, at, "TH", 0, 2)
+                    && !pattern.regionMatches(true, at, "THH", 0, 3)
                     && !filled.isEmpty()
                     && Character.isDigit(filled.charAt(filled.length() - 1))) {
                 filled.append(cased(ordinalSuffix(filled), pattern.substring(at, at + 2)));
