@@ -47,7 +47,9 @@ public final class StoreLease implements AutoCloseable {
                         ? null
                         : store.sessions(
                                 settings.text(ConnectionProperty.TABLE_PREFIX),
-                                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)));
+                                Duration.ofSeconds(Math.min(
+                                        settings.number(ConnectionProperty.SILENCE_TIMEOUT),
+                                        settings.number(ConnectionProperty.REQUEST_TIMEOUT))));
         RemoteSession remote = source == null ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(

@@ -251,7 +251,10 @@ final class SessionChannel {
                     && ++unansweredSteps * STEP_MILLIS
                             > source.silence().toMillis() / (stop == null ? 1 : SILENCE_PARTS)) {
                 link.avoidNode();
-                throw lost("the server does not answer; silenceTimeout says how long the driver waits", true, stop);
+                throw lost(
+                        "the server does not answer; silenceTimeout and requestTimeout say how long the driver waits",
+                        true,
+                        stop);
             }
         }
     }

@@ -212,10 +212,11 @@ class SessionsTest {
         });
     }
 
-    @Test
-    void aFrozenSessionIsLeft() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"silenceTimeout=4", "silenceTimeout=3600&requestTimeout=6"})
+    void aFrozenSessionIsLeft(String limits) throws Exception {
         Connection impatient = closing(DriverManager.getConnection(
-                "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&silenceTimeout=4"));
+                "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&" + limits));
         run(impatient, BALANCES);
         relay.freezeSessions();
         assertThat(run(impatient, BALANCES)).isEqualTo("10 20");
