@@ -30,4 +30,13 @@ public interface PartitaConnection extends Connection {
      * @throws SQLException if the connection is closed
      */
     TransactionOutcome resolve(String token) throws SQLException;
+
+    /**
+     * Whether statements run in a transaction: after BEGIN, or because autocommit is off.
+     *
+     * @throws SQLException if the connection is closed
+     */
+    default boolean isInTransaction() throws SQLException {
+        return !getAutoCommit();
+    }
 }

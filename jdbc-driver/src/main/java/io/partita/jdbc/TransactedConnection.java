@@ -141,4 +141,10 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
         requireOpen();
         return limited(() -> transactions.resolve(token));
     }
+
+    @Override
+    public final boolean isInTransaction() throws SQLException {
+        requireOpen();
+        return transactions.isInProgress();
+    }
 }
