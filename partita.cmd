@@ -17,6 +17,7 @@ goto follow
 :run
 set "jar=%folder%tools-integration\shell\target\partita.jar"
 if not exist "%jar%" set "jar=%folder%partita.jar"
+if not exist "%jar%" set "jar=%folder%..\lib\partita.jar"
 if not exist "%jar%" goto nojar
 
 set "java="

@@ -40,6 +40,8 @@
     <module>jdbc-bundle</module>
     <module>tools-integration/workbench</module>
     <module>tools-integration/shell</module>
+    <module>tools-integration/test</module>
+    <module>distribution</module>
     <module>examples</module>
     <module>tck-tests/fixtures</module>
     <module>tck-tests/cluster</module>
@@ -131,6 +133,7 @@
     <spark.version>4.3.0</spark.version>
     <netty-of-spark.version>4.2.13.Final</netty-of-spark.version>
 
+    <assembly-plugin.version>3.7.1</assembly-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
     <dependency-plugin.version>3.8.1</dependency-plugin.version>
     <exec-plugin.version>3.6.2</exec-plugin.version>
@@ -294,6 +297,11 @@
       <dependency>
         <groupId>io.partita</groupId>
         <artifactId>partita-shell</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-test</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

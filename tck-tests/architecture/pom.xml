@@ -24,6 +24,11 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-test</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-examples</artifactId>
       <scope>test</scope>
     </dependency>

@@ -87,6 +87,14 @@
         <directory>src/main/resources</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <!-- The shell shows the syntax of statements from the manual. -->
+        <directory>../../docs</directory>
+        <targetPath>io/partita/shell/help/manual</targetPath>
+        <includes>
+          <include>*.md</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -36,6 +36,7 @@ record House(String root) {
         DRIVER("jdbc-driver", "jdbc"),
         WORKBENCH("tools-integration/workbench", "workbench"),
         SHELL("tools-integration/shell", "shell"),
+        TEST_SERVER("tools-integration/test", "test"),
         ADAPTERS("tools-integration", "tools"),
         EXAMPLES("examples", "examples");
 
@@ -77,6 +78,7 @@ record House(String root) {
                             MESSAGING,
                             PARTITIONS,
                             API);
+                case TEST_SERVER -> Set.of(SERVER, PARTITIONS, API);
                 case EXAMPLES -> Set.of(DRIVER, SHELL);
             };
         }
