@@ -33,6 +33,7 @@
     <module>planner</module>
     <module>sessions</module>
     <module>jdbc-driver</module>
+    <module>pgwire</module>
     <module>tools-integration/flyway</module>
     <module>tools-integration/hibernate</module>
     <module>tools-integration/liquibase</module>
@@ -208,6 +209,11 @@
       <dependency>
         <groupId>io.partita</groupId>
         <artifactId>partita-engine-cache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.partita</groupId>
+        <artifactId>partita-pgwire</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

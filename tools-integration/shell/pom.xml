@@ -23,6 +23,10 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-pgwire</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-workbench</artifactId>
     </dependency>
     <dependency>

@@ -47,6 +47,10 @@ final class SavepointStack {
         entries.subList(index(savepoint), entries.size()).clear();
     }
 
+    int size() {
+        return entries.size();
+    }
+
     private int index(Savepoint savepoint) throws SQLException {
         int index = savepoint instanceof Entry entry ? entries.indexOf(entry) : -1;
         if (index < 0) {

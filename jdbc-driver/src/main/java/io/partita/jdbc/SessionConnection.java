@@ -1,6 +1,7 @@
 package io.partita.jdbc;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -19,9 +20,11 @@ import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.sql.Array;
@@ -37,7 +40,9 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -59,6 +64,9 @@ final class SessionConnection extends TransactedConnection {
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
+
+    /** The settings that the server of a {@link DirectConnection} keeps. */
+    private volatile Map<String, String> ofProtocol = Map.of();
 
     /** The time-out of SET lock_timeout that the options have, or null. */
     private volatile @Nullable Duration lockTimeout;
@@ -161,6 +169,50 @@ final class SessionConnection extends TransactedConnection {
                     SqlState.READ_ONLY,
                     (isReadOnly() ? "the connection" : "the transaction") + " is read-only, and the statement writes");
         }
+    }
+
+    Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
+            throws SQLException {
+        requireMayWrite(query);
+        if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
+            transactions().requireNoFailure();
+            setTimeZone(setting, execution);
+            return new Outcome.Done();
+        }
+        execution.show(shownSettings());
+        return transactions().execute(query, parameters, execution);
+    }
+
+    void show(Map<String, String> changed) {
+        ofProtocol = Map.copyOf(changed);
+    }
+
+    /** The settings that differ from the defaults of SHOW. */
+    private Map<String, String> shownSettings() {
+        Map<String, String> shown = new HashMap<>(ofProtocol);
+        Duration lockTime = options.transactions().lockTimeout();
+        Duration statementTime = transactions().statementTimeout(settings.number(ConnectionProperty.QUERY_TIMEOUT));
+        if (!lockTime.equals(TransactionOptions.DEFAULT.lockTimeout())) {
+            shown.put("lock_timeout", TimeoutSetting.text(lockTime));
+        }
+        if (!statementTime.isZero()) {
+            shown.put("statement_timeout", TimeoutSetting.text(statementTime));
+        }
+        if (transactions().isolation() == Isolation.SERIALIZABLE) {
+            shown.put("default_transaction_isolation", "serializable");
+        }
+        if (transactions().currentIsolation() == Isolation.SERIALIZABLE) {
+            shown.put("transaction_isolation", "serializable");
+        }
+        if (refusesWrites()) {
+            shown.put("transaction_read_only", "on");
+        }
+        return shown;
+    }
+
+    /** The deadline of a statement that begins now, and has a time-out of so many seconds; 0 for none. */
+    Execution.Deadline deadline(long seconds) {
+        return QueryDeadline.after(nanoClock, transactions().statementTimeout(seconds));
     }
 
     void forget(SessionStatement statement) {

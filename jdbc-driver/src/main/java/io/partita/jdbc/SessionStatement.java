@@ -195,7 +195,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
 
         keys = null;
         ZoneId zone = connection.timeZone();
-        Execution begun = newExecution(connection.optionsIn(zone), zone, connection.nanoClock());
+        Execution begun = newExecution(connection.optionsIn(zone), zone, connection.deadline(timeoutSeconds()));
         ProgressListener listener = progressListener;
         begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
         begun.continueFrom(connection.drawn());
@@ -206,15 +206,8 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
     private void run(
             PreparedQuery query, boolean rowsAreKeys, List<@Nullable AttributeValue> parameters, Execution begun)
             throws SQLException {
-        connection.requireMayWrite(query);
         try {
-            if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
-                connection.transactions().requireNoFailure();
-                connection.setTimeZone(setting, begun);
-                updateCount = 0;
-                return;
-            }
-            Outcome outcome = connection.transactions().execute(query, parameters, begun);
+            Outcome outcome = connection.execute(query, parameters, begun);
             if (rowsAreKeys && outcome instanceof Outcome.Rows rows) {
                 updateCount = addKeys(rows.cursor());
             } else if (outcome instanceof Outcome.Rows rows) {

@@ -16,8 +16,10 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
+import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
@@ -46,6 +48,8 @@ final class SessionTransactions {
     /** The SQLSTATEs of a wrong use of JDBC, which PostgreSQL's server would never hear of, and of a second BEGIN. */
     private static final Pattern HARMLESS = Pattern.compile("(07|24|HY)...|25001");
 
+    private static final Plan.Transacting PLAIN_BEGIN = new Plan.Transacting(Plan.TransactionStep.BEGIN, null);
+
     private final SqlSession session;
     private final QueryEngine engine;
     private final StoreTarget target;
@@ -60,10 +64,8 @@ final class SessionTransactions {
     /** That of SET LOCAL TIME ZONE. */
     private volatile @Nullable ZoneId localZone;
 
-    /** Those of SET lock_timeout, without and with LOCAL. */
-    private volatile @Nullable Duration lockTimeout;
-
-    private volatile Plan.@Nullable SettingLockTimeout localLockTimeout;
+    private final TimeoutSetting lockTimeout = new TimeoutSetting();
+    private final TimeoutSetting statementTimeout = new TimeoutSetting();
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -82,7 +84,11 @@ final class SessionTransactions {
      * @param isExplicit whether BEGIN began it
      */
     private record Current(
-            SessionTransaction transaction, SavepointStack savepoints, boolean isExplicit, boolean isReadOnly) {
+            SessionTransaction transaction,
+            SavepointStack savepoints,
+            Isolation level,
+            boolean isExplicit,
+            boolean isReadOnly) {
         boolean isEmpty() {
             return !isExplicit && !transaction.hasWork();
         }
@@ -114,7 +120,7 @@ final class SessionTransactions {
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             return new Outcome.Done();
-        } else if (plan instanceof Plan.SettingLockTimeout setting) {
+        } else if (plan instanceof Plan.SettingTimeout setting) {
             set(setting, execution);
             return new Outcome.Done();
         } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
@@ -157,6 +163,24 @@ final class SessionTransactions {
                 && !HARMLESS.matcher(String.valueOf(failure.getSQLState())).matches()) {
             failedBy = failure;
         }
+    }
+
+    /** As {@link #fail}, whatever the error is. */
+    void abort(SQLException failure) {
+        if (failedBy == null && isInProgress()) {
+            failedBy = failure;
+        }
+    }
+
+    /** The transaction in progress, if it runs in this process. */
+    @Nullable
+    LocalTransaction local() {
+        Current known = current;
+        return known != null && known.transaction() instanceof LocalTransaction local ? local : null;
+    }
+
+    void releaseAdvisoryLocks() {
+        advisoryLocks.unlockAll();
     }
 
     boolean hasFailed() {
@@ -232,13 +256,13 @@ final class SessionTransactions {
         return true;
     }
 
-    private void set(Plan.SettingLockTimeout setting, Execution execution) {
+    private void set(Plan.SettingTimeout setting, Execution execution) {
+        TimeoutSetting timeout = setting.isOfStatements() ? statementTimeout : lockTimeout;
         if (!setting.endsWithTransaction()) {
-            lockTimeout = setting.timeout();
-            localLockTimeout = null;
+            timeout.set(setting);
         } else if (isInProgress()) {
             begun();
-            localLockTimeout = setting;
+            timeout.set(setting);
         } else {
             execution.warn(new Warning(
                     Warning.WITHOUT_EFFECT,
@@ -249,8 +273,19 @@ final class SessionTransactions {
     /** What SET lock_timeout has said, or null. */
     @Nullable
     Duration lockTimeout() {
-        Plan.SettingLockTimeout local = localLockTimeout;
-        return local == null ? lockTimeout : local.timeout();
+        return lockTimeout.value();
+    }
+
+    /** The shorter of a time-out in seconds and that of SET statement_timeout. Zero is none. */
+    Duration statementTimeout(long seconds) {
+        Duration set = statementTimeout.value();
+        return set != null && (seconds == 0 || set.toSeconds() < seconds) ? set : Duration.ofSeconds(seconds);
+    }
+
+    /** That of the transaction in progress, or else of the next. */
+    Isolation currentIsolation() {
+        Current known = current;
+        return known == null ? isolation : known.level();
     }
 
     /** Sets what says whether the connection is read-only. */
@@ -271,7 +306,7 @@ final class SessionTransactions {
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         discard();
         SessionTransaction transaction = session.begin(level);
-        Current begun = new Current(transaction, new SavepointStack(transaction), isExplicit, isReadOnly);
+        Current begun = new Current(transaction, new SavepointStack(transaction), level, isExplicit, isReadOnly);
         current = begun;
         return begun;
     }
@@ -282,6 +317,14 @@ final class SessionTransactions {
             boolean isInProgress = current != null || !autoCommit;
             switch (step.step()) {
                 case BEGIN, BEGIN_READ_ONLY -> {
+                    if (options.dialect().has(Meaning.FAILED_TRANSACTIONS)
+                            && current != null
+                            && !current.isEmpty()
+                            && step.equals(PLAIN_BEGIN)) {
+                        execution.warn(
+                                new Warning(Warning.WITHOUT_EFFECT, "there is already a transaction in progress"));
+                        return;
+                    }
                     requireNothingInProgress("BEGIN");
                     begin(
                             true,
@@ -327,7 +370,7 @@ final class SessionTransactions {
     }
 
     /** SET TRANSACTION, which holds for the transaction in progress alone. */
-    private void set(Plan.Transacting step) throws SQLException {
+    void set(Plan.Transacting step) throws SQLException {
         if (!isInProgress()) {
             throw SqlErrors.of(
                     SqlState.NO_TRANSACTION,
@@ -345,7 +388,12 @@ final class SessionTransactions {
         boolean isReadOnly = step.step() == Plan.TransactionStep.SET_ISOLATION
                 ? known.isReadOnly()
                 : step.step() == Plan.TransactionStep.SET_READ_ONLY;
-        current = new Current(known.transaction(), known.savepoints(), known.isExplicit(), isReadOnly);
+        current = new Current(
+                known.transaction(),
+                known.savepoints(),
+                Objects.requireNonNullElse(step.isolation(), known.level()),
+                known.isExplicit(),
+                isReadOnly);
     }
 
     private void requireNothingInProgress(String what) throws SQLException {
@@ -374,7 +422,8 @@ final class SessionTransactions {
             Current ending = current;
             current = null;
             localZone = null;
-            localLockTimeout = null;
+            lockTimeout.endTransaction();
+            statementTimeout.endTransaction();
             if (ending != null) {
                 SessionCommit commit =
                         ending.transaction().end(UUID.randomUUID().toString());
@@ -422,7 +471,8 @@ final class SessionTransactions {
             Current ending = current;
             current = null;
             localZone = null;
-            localLockTimeout = null;
+            lockTimeout.endTransaction();
+            statementTimeout.endTransaction();
             if (ending != null) {
                 ending.transaction().discard();
             }

@@ -232,10 +232,10 @@ final class StatementDispatch {
                                 .add(" IN " + lock.mode() + " MODE")
                                 .addIf(!lock.waits(), " NOWAIT"))
                 .on(
-                        Statement.SetLockTimeout.class,
+                        Statement.SetTimeout.class,
                         (f, set) -> f.sql.add("SET ")
                                 .addIf(set.endsWithTransaction(), "LOCAL ")
-                                .add("lock_timeout = "
+                                .add((set.isOfStatements() ? "statement_timeout = " : "lock_timeout = ")
                                         + set.millis().map(String::valueOf).orElse("DEFAULT")))
                 .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
                 .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))

@@ -562,7 +562,7 @@ final class RandomStatements {
 
     private Statement ofLocks() {
         return dice.chance(50)
-                ? new Statement.SetLockTimeout(dice.maybe(50, () -> 250L), dice.chance(50), NONE)
+                ? new Statement.SetTimeout(false, dice.maybe(50, () -> 250L), dice.chance(50), NONE)
                 : new Statement.LockTables(List.of(dice.name(), dice.name()), "ROW SHARE", dice.chance(50), NONE);
     }
 }

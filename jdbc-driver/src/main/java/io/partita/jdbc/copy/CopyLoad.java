@@ -1,6 +1,7 @@
 package io.partita.jdbc.copy;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Batch;
@@ -50,6 +51,18 @@ public final class CopyLoad {
 
     /** Loads the rows, and returns their number. */
     public long run(Reader data) throws SQLException {
+        return run(data, isLarge -> {});
+    }
+
+    /** What a caller does between the last line and the first write. */
+    @FunctionalInterface
+    public interface BeforeWriting {
+        /** Gets whether the rows may be too many for one transaction. */
+        void prepare(boolean isLarge) throws SQLException;
+    }
+
+    /** The same with a step before the first write. */
+    public long run(Reader data, BeforeWriting step) throws SQLException {
         PreparedQuery insert =
                 target.prepare("INSERT INTO " + quoted(plan.table().name())
                         + plan.columns().stream().map(CopyLoad::quoted).collect(Collectors.joining(", ", " (", ")"))
@@ -57,6 +70,7 @@ public final class CopyLoad {
                         + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
             read(data, new BoundParameters(insert), Arguments.of(List.of(), Instant.EPOCH, execution), rows);
+            step.prepare(heapBytes > memory / TRANSACTION_FACTOR || rows.size() > TransactionLimit.PARTITA.items() / 2);
             if (target.isInTransaction()) {
                 inOpenTransaction(insert, rows);
             } else if (heapBytes > memory / TRANSACTION_FACTOR) {

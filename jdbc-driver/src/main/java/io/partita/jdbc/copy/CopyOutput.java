@@ -21,26 +21,36 @@ public record CopyOutput(CopyFormat format, Writer output) {
             columns.add(rows.getMetaData().getColumnLabel(column));
         }
         try {
-            if (format.header() != CopyFormat.Header.NONE) {
-                line(columns.stream().map(name -> field(name, false)).toList());
-            }
+            header(columns);
             long count = 0;
             for (; rows.next(); count++) {
-                List<String> fields = new ArrayList<>(columns.size());
-                for (String column : columns) {
-                    String value = text(rows, fields.size() + 1);
-                    fields.add(
-                            value == null
-                                    ? format.nullText()
-                                    : field(value, CopyFormat.has(format.forceQuote(), column)));
+                List<@Nullable String> values = new ArrayList<>(columns.size());
+                for (int column = 1; column <= columns.size(); column++) {
+                    values.add(text(rows, column));
                 }
-                line(fields);
+                row(columns, values);
             }
             output.flush();
             return count;
         } catch (IOException failure) {
             throw SqlErrors.of(SqlState.STREAM_FAILED, "COPY cannot write its rows: " + failure.getMessage(), failure);
         }
+    }
+
+    /** Writes the names of the columns, if the format has them. */
+    public void header(List<String> columns) throws IOException {
+        if (format.header() != CopyFormat.Header.NONE) {
+            line(columns.stream().map(name -> field(name, false)).toList());
+        }
+    }
+
+    public void row(List<String> columns, List<@Nullable String> values) throws IOException {
+        List<String> fields = new ArrayList<>(columns.size());
+        for (String column : columns) {
+            String value = values.get(fields.size());
+            fields.add(value == null ? format.nullText() : field(value, CopyFormat.has(format.forceQuote(), column)));
+        }
+        line(fields);
     }
 
     private static @Nullable String text(ResultSet rows, int column) throws SQLException {

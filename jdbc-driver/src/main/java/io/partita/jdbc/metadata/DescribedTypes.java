@@ -59,7 +59,8 @@ public final class DescribedTypes {
     private List<ColumnDescription> allColumns(SqlTable table) {
         return catalog.samples().describe(table).columns().stream()
                 .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())
-                        .required(table.requiresInStar(column.name())))
+                        .required(table.requiresInStar(column.name()))
+                        .withForm(table.form(column.name())))
                 .toList();
     }
 

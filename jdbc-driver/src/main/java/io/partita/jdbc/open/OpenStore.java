@@ -29,6 +29,12 @@ final class OpenStore {
         this.items = items;
     }
 
+    /** A store that has its query layer for one prefix already. */
+    OpenStore(ItemStore items, String prefix, QueryEngine engine) {
+        this(items);
+        engines.put(new Layer(prefix, null), engine);
+    }
+
     ItemStore items() {
         return items;
     }

@@ -8,6 +8,7 @@ import io.partita.session.LocalSession;
 import io.partita.session.SqlSession;
 import io.partita.session.client.RemoteSession;
 import io.partita.session.client.SessionSource;
+import io.partita.session.service.UserWorkspace;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -20,6 +21,11 @@ public final class StoreLease implements AutoCloseable {
     StoreLease(OpenStore store, Runnable release) {
         this.store = store;
         this.release = release;
+    }
+
+    /** A share of a workspace in a server, which stays open after it. */
+    public static StoreLease of(UserWorkspace workspace, String prefix) {
+        return new StoreLease(new OpenStore(workspace.store(), prefix, workspace.engine()), () -> {});
     }
 
     public ItemStore items() {

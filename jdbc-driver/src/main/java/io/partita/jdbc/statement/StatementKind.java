@@ -44,7 +44,7 @@ public enum StatementKind {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.SettingTimeZone
-                || plan instanceof Plan.SettingLockTimeout
+                || plan instanceof Plan.SettingTimeout
                 || plan instanceof Plan.LockingTables
                 || plan instanceof Plan.SettingConstraints
                 || plan instanceof Plan.WithoutEffect) {

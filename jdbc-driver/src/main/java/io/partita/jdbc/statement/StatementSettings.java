@@ -13,7 +13,6 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.ZoneId;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The limits and hints of a statement. */
@@ -49,8 +48,7 @@ public abstract class StatementSettings implements Statement, SelfWrapper {
     }
 
     /** A new execution with the limits as they are now. */
-    public final Execution newExecution(SessionOptions options, ZoneId timeZone, LongSupplier nanoClock) {
-        Deadline deadline = QueryDeadline.after(nanoClock, timeoutSeconds);
+    public final Execution newExecution(SessionOptions options, ZoneId timeZone, Deadline deadline) {
         return new Execution(options, maxRows, fetchSize, deadline, timeZone);
     }
 

@@ -16,6 +16,7 @@ final class ForeignStatements {
     private static final int WORDS = 12;
     private static final Set<Integer> QUICK =
             Set.of(PartitaLexer.INSERT, PartitaLexer.UPDATE, PartitaLexer.DELETE, PartitaLexer.WITH);
+    private static final Pattern ENDING = Pattern.compile("(END|ABORT)( WORK| TRANSACTION)? ");
     private static final Pattern RIGHTS =
             Pattern.compile("(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) .* ", Pattern.DOTALL);
 
@@ -30,9 +31,9 @@ final class ForeignStatements {
                     "SET( SESSION| LOCAL)? CLIENT_ENCODING (=|TO) '?(UTF-?8|UNICODE)'? ",
                     "SET NAMES '?UTF8.*",
                     "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS (=|TO) '?ON'? ",
-                    "SET( SESSION| LOCAL)? (STATEMENT|TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
+                    "SET( SESSION| LOCAL)? (TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
                     "SET( SESSION| LOCAL)? (SEARCH_PATH (=|TO)|SCHEMA) (['\"]*(\\$USER|PG_CATALOG)['\"]? ?, ?)*(['\"]?PUBLIC\\b.*|DEFAULT |'' )",
-                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES|STATEMENT_TIMEOUT) ",
+                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES) ",
                     "SET( SESSION| LOCAL)? (APPLICATION_NAME|EXTRA_FLOAT_DIGITS|SYNCHRONOUS_COMMIT|(MAINTENANCE_)?WORK_MEM|JIT|ENABLE_\\w+) (=|TO) (\\S+|'[^']*') ",
                     "SET( SESSION| LOCAL)? (CHECK_FUNCTION_BODIES|XMLOPTION|CLIENT_MIN_MESSAGES|ROW_SECURITY|ESCAPE_STRING_WARNING|DEFAULT_TABLESPACE"
                             + "|DEFAULT_WITH_OIDS|DEFAULT_TABLE_ACCESS_METHOD|FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|SQL_NOTES) (=|TO) \\S+ ",
@@ -87,6 +88,10 @@ final class ForeignStatements {
             return setting;
         }
         String words = Words.upperCase(written.toString());
+        if (ENDING.matcher(words).matches() && tokens.type(end + 1) == Token.EOF) {
+            Position whole = source.position(tokens.get(0), tokens.get(end - 1));
+            return first == PartitaLexer.END ? new Statement.Commit(whole) : new Statement.Rollback(whole);
+        }
         Statement ofLocks = new LockStatements(source, tokens, end).recognize(words);
         if (ofLocks != null) {
             return ofLocks;

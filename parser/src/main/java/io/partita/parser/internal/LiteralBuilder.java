@@ -161,7 +161,11 @@ final class LiteralBuilder {
     }
 
     Parameter parameter(Token token) {
-        return new Parameter(tokens.parameterIndex(token.getTokenIndex()), source.position(token));
+        return new Parameter(
+                NumberedParameters.isNumbered(token)
+                        ? NumberedParameters.index(token)
+                        : tokens.parameterIndex(token.getTokenIndex()),
+                source.position(token));
     }
 
     ListLiteral list(PartitaParser.ListContext context) {

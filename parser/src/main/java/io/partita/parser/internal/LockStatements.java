@@ -18,12 +18,12 @@ import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads LOCK TABLE and SET lock_timeout, whose words are no keywords elsewhere.
+ * Reads LOCK TABLE, SET lock_timeout and SET statement_timeout, whose words are no keywords elsewhere.
  *
  * @param end the number of the statement's tokens
  */
 record LockStatements(Source source, TokenList tokens, int end) {
-    private static final Pattern SETTING = Pattern.compile("(RE)?SET( SESSION| LOCAL)? LOCK_TIMEOUT ");
+    private static final Pattern SETTING = Pattern.compile("(RE)?SET( SESSION| LOCAL)? (?:LOCK|(STATEMENT))_TIMEOUT ");
     private static final Pattern TIME =
             Pattern.compile("(?:=|TO) (?:DEFAULT|('?)(\\d{1,10}(?:\\.\\d{1,6})?) ?(MS|S|MIN|H|D)?\\1) ");
     private static final Map<String, Integer> MILLIS =
@@ -43,20 +43,24 @@ record LockStatements(Source source, TokenList tokens, int end) {
         Matcher setting = SETTING.matcher(words);
         if (setting.lookingAt()) {
             return timeout(
+                    setting.group(3) != null,
                     (setting.group(1) == null ? "" : "= DEFAULT ") + words.substring(setting.end()),
                     " LOCAL".equals(setting.group(2)));
         }
         return words.startsWith("LOCK ") && !words.startsWith("LOCK TABLES ") ? tables() : null;
     }
 
-    private Statement timeout(String value, boolean isLocal) {
+    private Statement timeout(boolean isOfStatements, String value, boolean isLocal) {
         Matcher time = TIME.matcher(value);
         if (!time.matches()) {
             throw source.failure(
-                    tokens.get(end - 1), "lock_timeout takes milliseconds, a time such as '5s', or DEFAULT");
+                    tokens.get(end - 1),
+                    (isOfStatements ? "statement" : "lock")
+                            + "_timeout takes milliseconds, a time such as '5s', or DEFAULT");
         }
         BigDecimal unit = BigDecimal.valueOf(MILLIS.get(Objects.requireNonNullElse(time.group(3), "MS")));
-        return new Statement.SetLockTimeout(
+        return new Statement.SetTimeout(
+                isOfStatements,
                 Optional.ofNullable(time.group(2))
                         .map(number -> new BigDecimal(number)
                                 .multiply(unit)

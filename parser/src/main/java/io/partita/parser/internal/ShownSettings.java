@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 final class ShownSettings {
     /** No word of the grammar's own SHOW has an underscore. */
     private static final Pattern SHOW = Pattern.compile(
-            "SHOW (?:(?<zone>TIME[ _]?ZONE)|(?<name>DATESTYLE|[A-Z]+_\\w+)|ALL) ", Pattern.CASE_INSENSITIVE);
+            "SHOW (?:(?<zone>TIME[ _]?ZONE)|(?<name>DATESTYLE|INTERVALSTYLE|TRANSACTION ISOLATION LEVEL|[A-Z]+_\\w+)|ALL) ",
+            Pattern.CASE_INSENSITIVE);
 
     private final Position position;
 
@@ -43,7 +44,7 @@ final class ShownSettings {
         if (show.group("zone") != null) {
             return select(Optional.empty(), call("TimeZone", "CURRENT_TIMEZONE"));
         } else if (show.group("name") != null) {
-            String setting = show.group("name").toLowerCase(Locale.ROOT);
+            String setting = show.group("name").toLowerCase(Locale.ROOT).replace(" isolation level", "_isolation");
             return select(
                     Optional.empty(),
                     call(setting, "CURRENT_SETTING", new Expression.StringLiteral(setting, position)));

@@ -30,8 +30,13 @@ public final class StatementReader {
     public static Statement read(String text, int maximumDepth, Spelling spelling) {
         boolean isSql = spelling != Spelling.PARTIQL;
         Source source = new Source(text);
-        TokenList tokens = isSql ? ForeignSpellings.reduce(TokenList.of(source)) : TokenList.of(source, false);
+        TokenList written = TokenList.of(source, isSql);
         if (spelling.isPostgresql()) {
+            NumberedParameters.read(source, written);
+        }
+        TokenList tokens = isSql ? ForeignSpellings.reduce(written) : written;
+        if (spelling.isPostgresql()) {
+            NumberedParameters.refuseMixed(source, tokens);
             ForeignSpellings.readMissingAsName(tokens);
         } else {
             ForeignSpellings.keepSubscriptsConstant(tokens);

@@ -43,11 +43,12 @@ public sealed interface Statement extends Node {
     }
 
     /**
-     * {@code SET lock_timeout}.
+     * {@code SET lock_timeout} or {@code SET statement_timeout}.
      *
      * @param millis 0 for no limit; empty for DEFAULT
      */
-    record SetLockTimeout(Optional<Long> millis, boolean endsWithTransaction, Position position) implements Statement {}
+    record SetTimeout(boolean isOfStatements, Optional<Long> millis, boolean endsWithTransaction, Position position)
+            implements Statement {}
 
     /** {@code EXISTS (SELECT …)} as a statement of its own: the condition check of a transaction. */
     record ExistsCheck(Query query, Position position) implements Statement {}

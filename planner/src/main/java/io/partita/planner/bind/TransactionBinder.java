@@ -33,9 +33,11 @@ final class TransactionBinder {
                             .orElse(TransactionStep.SET_ISOLATION),
                     null,
                     set.isolation().map(TransactionBinder::isolation).orElse(null));
-        } else if (statement instanceof Statement.SetLockTimeout set) {
-            return new Plan.SettingLockTimeout(
+        } else if (statement instanceof Statement.SetTimeout set) {
+            return new Plan.SettingTimeout(
+                    set.isOfStatements(),
                     set.millis()
+                            .filter(millis -> millis > 0 || !set.isOfStatements())
                             .map(millis -> Duration.ofMillis(
                                     millis == 0 ? LONGEST_WAIT_MILLIS : Math.min(millis, LONGEST_WAIT_MILLIS)))
                             .orElse(null),

@@ -50,6 +50,7 @@ final class PlanCache {
             boolean consistentReads,
             ScanPolicy scanPolicy,
             double scanLimitUnits,
+            boolean isCostFixed,
             boolean isInUtc) {
         static TextKey of(String text, SessionOptions options) {
             return new TextKey(
@@ -58,6 +59,7 @@ final class PlanCache {
                     options.consistentReads(),
                     options.scanPolicy(),
                     options.scanLimitUnits(),
+                    options.work().isCostFixed(),
                     options.isInUtc());
         }
     }

@@ -48,8 +48,6 @@ import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -544,7 +542,7 @@ public final class PlanExecutor {
                 ? List.of(explanation.json())
                 : explanation.text().lines().toList();
         return new ListedRows(
-                List.of(new ColumnDescription("plan", SqlType.STRING, null, null)),
+                Plan.Explaining.COLUMNS,
                 lines.stream().map(line -> List.of(AttributeValue.of(line))).toList());
     }
 

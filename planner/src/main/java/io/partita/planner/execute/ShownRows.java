@@ -87,7 +87,7 @@ final class ShownRows {
 
     static RowCursor of(List<TableChanges.Violation> violations) {
         return new ListedRows(
-                List.of(text("constraint_name"), text("violation")),
+                Plan.CheckingTable.COLUMNS,
                 violations.stream()
                         .map(each -> row(each.rule(), each.message()))
                         .toList());

@@ -165,7 +165,8 @@ public final class RemoteSession implements SqlSession {
                         execution.maxRows(),
                         execution.fetchSize(),
                         execution.timeZone(),
-                        execution.drawn().own()),
+                        execution.drawn().own(),
+                        execution.settings()),
                 mode,
                 source.definition().get());
     }

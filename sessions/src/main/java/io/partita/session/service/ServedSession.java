@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The thread that reads a request also executes it and sends the reply. If that takes long, another thread takes over the reading, so
  * that heartbeats, a cancel and the client's departure are noticed.
  */
-final class ServedSession implements SessionService.Listener {
+final class ServedSession implements SessionService.Listener, WatchedSession {
     private static final System.Logger LOG = System.getLogger(ServedSession.class.getName());
 
     private final SessionService.User user;
@@ -65,8 +65,14 @@ final class ServedSession implements SessionService.Listener {
         this.onEnd = onEnd;
     }
 
-    SessionState state() {
-        return state;
+    @Override
+    public long heldBytes() {
+        return state.heldBytes();
+    }
+
+    @Override
+    public long spilledBytes() {
+        return state.spilledBytes();
     }
 
     @Override
@@ -148,8 +154,8 @@ final class ServedSession implements SessionService.Listener {
         }
     }
 
-    /** The watch calls this at each of its steps. */
-    synchronized void look() {
+    @Override
+    public synchronized void look() {
         checkUser();
         if (phase == Phase.BUSY) {
             phase = Phase.SLOW;
@@ -176,8 +182,8 @@ final class ServedSession implements SessionService.Listener {
         end(new QueryException(QueryErrorCode.CANCELLED, reason));
     }
 
-    /** Ends the session. Its running statement fails with the reason. */
-    synchronized void end(QueryException reason) {
+    @Override
+    public synchronized void end(QueryException reason) {
         if (reasonToEnd == null) {
             reasonToEnd = reason.getMessage();
             state.stopper().fail(reason);

@@ -29,10 +29,6 @@ final class ServedStatement {
     /** Rows that come slowly are sent before their page is full. */
     private static final long PAGE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long OWN_BYTES = 4 << 10;
-    private static final long BYTES_OF_READ_UNIT = 8 << 10;
-    private static final long READ_AHEAD_BYTES = 8 << 20;
-
     private final Execution execution;
     private final long requestBytes;
     private volatile boolean isLate;
@@ -49,6 +45,7 @@ final class ServedStatement {
                 () -> isLate,
                 settings.timeZone());
         execution.continueFrom(new DrawnNumbers(settings.drawn()));
+        execution.show(settings.shown());
         this.requestBytes = requestBytes;
     }
 
@@ -74,13 +71,8 @@ final class ServedStatement {
         }
     }
 
-    /** Operators count their rows. The pages that are read ahead are estimated by what was read so far. */
     long heldBytes() {
-        return OWN_BYTES
-                + requestBytes
-                + execution.held()
-                + Math.min(
-                        READ_AHEAD_BYTES, (long) (execution.tally().consumed().readUnits() * BYTES_OF_READ_UNIT));
+        return requestBytes + SessionLimits.heldBy(execution);
     }
 
     /** The rows of a write may be its generated keys, which the row limit does not cut. */

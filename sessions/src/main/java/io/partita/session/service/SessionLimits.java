@@ -1,17 +1,29 @@
 package io.partita.session.service;
 
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.WorkLimits;
 
 /** The bounds on the sessions of a server, most of which follow from its heap. */
-record SessionLimits(int sessions, long heapBytes) {
-    static final int OPEN_RESULTS = 1_000;
-    static final int SAVEPOINTS = 10_000;
+public record SessionLimits(int sessions, long heapBytes) {
+    public static final int OPEN_RESULTS = 1_000;
+    public static final int SAVEPOINTS = 10_000;
 
     /** Of the temporary files of all sessions. */
     static final long SPILL_BYTES = 2 * WorkLimits.DEFAULT.maxSpillBytes();
 
     private static final int SCAN_SEGMENTS = 1_000;
+    private static final long OWN_BYTES = 4 << 10;
+    private static final long BYTES_OF_READ_UNIT = 8 << 10;
+    private static final long READ_AHEAD_BYTES = 8 << 20;
+
+    /** Operators count their rows. The pages that are read ahead are estimated by what was read so far. */
+    public static long heldBy(Execution execution) {
+        return OWN_BYTES
+                + execution.held()
+                + Math.min(
+                        READ_AHEAD_BYTES, (long) (execution.tally().consumed().readUnits() * BYTES_OF_READ_UNIT));
+    }
 
     /** Whether a user who has some places gets another. Each user leaves a quarter of the room that the others do not use. */
     static boolean admits(long own, long free) {
@@ -33,6 +45,7 @@ record SessionLimits(int sessions, long heapBytes) {
         WorkLimits work = asked.work();
         return asked.withMaxIntermediateBytes(Math.max(1, Math.min(asked.maxIntermediateBytes(), heapBytes / 16)))
                 .withScanSegments(Math.max(0, Math.min(asked.scanSegments(), SCAN_SEGMENTS)))
-                .withWork(new WorkLimits(Math.min(work.maxSpillBytes(), SPILL_BYTES / 2), work.maxRecursionDepth()));
+                .withWork(new WorkLimits(
+                        Math.min(work.maxSpillBytes(), SPILL_BYTES / 2), work.maxRecursionDepth(), work.isCostFixed()));
     }
 }

@@ -167,7 +167,7 @@ final class SessionState {
         boolean inTransaction = request.mode().inTransaction();
         if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.SettingTimeZone
-                || plan instanceof Plan.SettingLockTimeout
+                || plan instanceof Plan.SettingTimeout
                 || (plan instanceof Plan.LockingTables && !inTransaction)
                 || (effect == StatementEffect.DEFINES && inTransaction)
                 || (request.isBatch() && plan instanceof Plan.Reading)) {

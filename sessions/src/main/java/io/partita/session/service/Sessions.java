@@ -4,11 +4,13 @@ import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.wire.Messages;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * All sessions of a server. Each has its own thread, so that statements which wait for locks cannot keep a commit from running.
  * A watch ends the sessions of revoked keys, and the largest ones when all together hold too much.
  */
-final class Sessions implements SessionService {
+public final class Sessions implements SessionService {
     private static final Duration WATCH_STEP = Duration.ofMillis(50);
     private static final Duration LAST_WAIT = Duration.ofSeconds(5);
 
@@ -32,12 +34,12 @@ final class Sessions implements SessionService {
     private final ExecutorService workers = Executors.newCachedThreadPool(Sessions::thread);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Sessions::thread);
     private final BackgroundLoop watch = new BackgroundLoop(timer, this::look, failure -> WATCH_STEP);
-    private final Set<ServedSession> open = ConcurrentHashMap.newKeySet();
+    private final Set<WatchedSession> open = ConcurrentHashMap.newKeySet();
 
     /** Guarded by this. */
     private final Map<Object, Shared> workspaces = new HashMap<>();
 
-    private record Shared(User user, UserWorkspace workspace, Set<ServedSession> sessions) {}
+    private record Shared(User user, UserWorkspace workspace, Set<WatchedSession> sessions) {}
 
     Sessions(SessionLimits limits) {
         this.limits = limits;
@@ -56,22 +58,64 @@ final class Sessions implements SessionService {
 
     @Override
     public synchronized @Nullable Listener open(User user, String tablePrefix, Client client) {
-        Object key = List.of(user.identity(), tablePrefix);
-        if (!hasRoom(user, key)) {
+        Shared shared = place(user, tablePrefix);
+        if (shared == null) {
             return null;
         }
-        Shared shared = workspaces.computeIfAbsent(
-                key, absent -> new Shared(user, new UserWorkspace(user, tablePrefix), new HashSet<>()));
         ServedSession session = new ServedSession(
-                user, client, sender -> new SessionState(shared.workspace(), limits, sender), workers, ended -> {
-                    if (remove(key, ended)) {
-                        shared.workspace().close();
-                    }
-                });
+                user, client, sender -> new SessionState(shared.workspace(), limits, sender), workers, this::leave);
+        enter(session, shared);
+        return session;
+    }
+
+    /** Admits a session of another protocol until it {@linkplain #leave leaves}. Returns its workspace, or null if there is no room. */
+    public synchronized @Nullable UserWorkspace admit(WatchedSession session, User user, String tablePrefix) {
+        Shared shared = place(user, tablePrefix);
+        if (shared == null) {
+            return null;
+        }
+        enter(session, shared);
+        return shared.workspace();
+    }
+
+    /** The same for a session that brings its own query layer. Returns whether there is room. */
+    public synchronized boolean admit(WatchedSession session) {
+        boolean hasRoom = open.size() < limits.sessions();
+        if (hasRoom) {
+            watch(session);
+        }
+        return hasRoom;
+    }
+
+    /** Frees the place of a session, if it has one. */
+    public void leave(WatchedSession session) {
+        UserWorkspace abandoned = remove(session);
+        if (abandoned != null) {
+            abandoned.close();
+        }
+    }
+
+    /** The options of a session, as far as the bounds of this process grant them. */
+    public SessionOptions granted(SessionOptions asked) {
+        return limits.granted(asked);
+    }
+
+    private @Nullable Shared place(User user, String tablePrefix) {
+        Object key = List.of(user.identity(), tablePrefix);
+        return hasRoom(user, key)
+                ? workspaces.computeIfAbsent(
+                        key, absent -> new Shared(user, new UserWorkspace(user, tablePrefix), new HashSet<>()))
+                : null;
+    }
+
+    private void enter(WatchedSession session, Shared shared) {
         shared.sessions().add(session);
+        watch(session);
+    }
+
+    private void watch(WatchedSession session) {
         open.add(session);
         watch.wakeAfter(WATCH_STEP);
-        return session;
     }
 
     private boolean hasRoom(User user, Object key) {
@@ -85,25 +129,34 @@ final class Sessions implements SessionService {
                         || SessionLimits.admits(own.size(), limits.workspaces() - workspaces.size()));
     }
 
-    /** Returns whether it was the last session of its workspace. */
-    private synchronized boolean remove(Object key, ServedSession session) {
+    /** Returns the workspace of the session if no other session uses it. */
+    private synchronized @Nullable UserWorkspace remove(WatchedSession session) {
         open.remove(session);
-        Set<ServedSession> sharing = workspaces.get(key).sessions();
-        sharing.remove(session);
-        return sharing.isEmpty() && workspaces.remove(key) != null;
+        for (Iterator<Shared> all = workspaces.values().iterator(); all.hasNext(); ) {
+            Shared shared = all.next();
+            if (shared.sessions().remove(session) && shared.sessions().isEmpty()) {
+                all.remove();
+                return shared.workspace();
+            }
+        }
+        return null;
     }
 
     private @Nullable Duration look() {
-        open.forEach(ServedSession::look);
-        bound(SessionState::heldBytes, limits.heldBytes(), QueryErrorCode.MEMORY_EXCEEDED, "memory");
-        bound(SessionState::spilledBytes, SessionLimits.SPILL_BYTES, QueryErrorCode.SPILL_EXCEEDED, "temporary files");
+        open.forEach(WatchedSession::look);
+        bound(WatchedSession::heldBytes, limits.heldBytes(), QueryErrorCode.MEMORY_EXCEEDED, "memory");
+        bound(
+                WatchedSession::spilledBytes,
+                SessionLimits.SPILL_BYTES,
+                QueryErrorCode.SPILL_EXCEEDED,
+                "temporary files");
         return open.isEmpty() ? null : WATCH_STEP;
     }
 
-    private void bound(ToLongFunction<SessionState> use, long most, QueryErrorCode code, String resource) {
-        record Use(ServedSession session, long bytes) {}
+    private void bound(ToLongFunction<WatchedSession> use, long most, QueryErrorCode code, String resource) {
+        record Use(WatchedSession session, long bytes) {}
         List<Use> uses = open.stream()
-                .map(session -> new Use(session, use.applyAsLong(session.state())))
+                .map(session -> new Use(session, use.applyAsLong(session)))
                 .filter(each -> each.bytes() > 0)
                 .sorted(Comparator.comparingLong(Use::bytes))
                 .toList();
@@ -124,7 +177,7 @@ final class Sessions implements SessionService {
     @Override
     public void close() {
         timer.shutdownNow();
-        open.forEach(ServedSession::disconnected);
+        open.forEach(WatchedSession::disconnected);
         workers.shutdown();
         try {
             if (!workers.awaitTermination(LAST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {

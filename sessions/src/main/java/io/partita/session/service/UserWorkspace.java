@@ -6,6 +6,7 @@ import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.QueryEngine;
 import java.util.LinkedHashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The query layer that the sessions of one user with one table prefix share. Users share none, because catalogs, samples and plans
  * show what their user may read. Safe to share between threads.
  */
-final class UserWorkspace {
+public final class UserWorkspace {
     private static final int KNOWN_DEFINITIONS = 1_000;
 
     private final SessionService.User user;
@@ -29,9 +30,15 @@ final class UserWorkspace {
     }
 
     /** The first statement opens it, because the thread of a handshake must not wait. */
-    QueryEngine engine() {
+    public QueryEngine engine() {
         QueryEngine opened = engine;
         return opened == null ? open() : opened;
+    }
+
+    /** The store below the query layer, without the prefix. */
+    public synchronized ItemStore store() {
+        open();
+        return Objects.requireNonNull(store);
     }
 
     private synchronized QueryEngine open() {

@@ -7,6 +7,7 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** What a client asks of its session. It waits for the {@link Reply} before it asks again. */
@@ -49,7 +50,8 @@ public sealed interface SessionRequest {
     record Discard() implements SessionRequest {}
 
     /** What an execution has beside its options. */
-    record Settings(long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn) {}
+    record Settings(
+            long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn, Map<String, String> shown) {}
 
     /** Whether a request belongs to the transaction of the session. The first such request begins it. */
     record Mode(boolean inTransaction, Isolation isolation, boolean isReadOnly) {

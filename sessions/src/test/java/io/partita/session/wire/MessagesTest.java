@@ -58,7 +58,11 @@ class MessagesTest {
                 List.of(values),
                 false,
                 new SessionRequest.Settings(
-                        1, 2, ZoneId.of("Asia/Kolkata"), new DrawnNumbers.Values(Map.of("s", 1L), "s")),
+                        1,
+                        2,
+                        ZoneId.of("Asia/Kolkata"),
+                        new DrawnNumbers.Values(Map.of("s", 1L), "s"),
+                        Map.of("lock_timeout", "1s")),
                 new SessionRequest.Mode(true, Isolation.SERIALIZABLE, false),
                 -3);
     }

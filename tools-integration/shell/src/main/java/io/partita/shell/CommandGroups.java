@@ -20,7 +20,7 @@ final class CommandGroups implements IHelpSectionRenderer {
             new Group("Import and export files:", List.of("import", "export")),
             new Group("React to changes:", List.of("trigger")),
             new Group("Back up and restore:", List.of("backup")),
-            new Group("Run servers and clusters:", List.of("server", "node", "cluster", "cache")),
+            new Group("Run servers and clusters:", List.of("server", "node", "cluster", "cache", "gateway")),
             new Group("Manage users and their rights:", List.of("user", "policy")));
 
     @Override

@@ -34,6 +34,9 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--max-connections",
                             "--region",
                             "--account")),
+            new Group(
+                    "PostgreSQL's clients:",
+                    List.of("--pg-port", "--pg-property", "--pg-allow-loosening", "--pg-read-units-per-hour")),
             new Group("Authentication:", List.of("--no-auth", "--credentials", "--key-file", "--allow-origin")),
             new Group(
                     "Partitions and replicas:",

@@ -5,6 +5,7 @@ import io.partita.shell.encoding.StandardOutput;
 import io.partita.shell.encoding.TypedArguments;
 import io.partita.shell.encoding.UnreadableFileException;
 import io.partita.shell.server.CacheCommand;
+import io.partita.shell.server.GatewayCommand;
 import io.partita.shell.server.NodeCommand;
 import io.partita.shell.server.ServerCommand;
 import io.partita.shell.users.PolicyCommand;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
             NodeCommand.class,
             ClusterCommand.class,
             CacheCommand.class,
+            GatewayCommand.class,
             UserCommand.class,
             PolicyCommand.class,
             HelpCommand.class

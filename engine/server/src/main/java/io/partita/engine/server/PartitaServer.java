@@ -2,6 +2,7 @@ package io.partita.engine.server;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.server.access.ResourceAuthentication;
 import io.partita.engine.server.backup.BackupOperations;
 import io.partita.engine.server.call.MissingOperation;
@@ -126,6 +127,11 @@ public final class PartitaServer implements AutoCloseable {
             thread.setDaemon(true);
             return thread;
         });
+    }
+
+    /** Its sessions and users, or null if it has no sessions. */
+    public @Nullable SessionHost sessions() {
+        return sessions;
     }
 
     /** Where it listens. */

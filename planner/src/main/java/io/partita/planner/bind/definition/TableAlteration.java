@@ -243,7 +243,7 @@ final class TableAlteration {
         if (alteration instanceof Alteration.SetOptions set) {
             List<Statement.Option> options = StorageOptions.without(set.options(), draft.binding);
             draft.options.putAll(
-                    TableOptions.tags(options, draft.binding.catalog().capabilities()));
+                    TableOptions.tags(options, draft.binding.catalog().capabilities(), draft.binding.options()));
             OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
             TableSchema sofar = new TableSchema(
                     draft.columns.stream().map(slot -> slot.definition).toList(), draft.options, null);

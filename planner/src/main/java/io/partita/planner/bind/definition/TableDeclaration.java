@@ -123,7 +123,8 @@ final class TableDeclaration {
     }
 
     private void options() {
-        draft.options.putAll(TableOptions.tags(options, draft.binding.catalog().capabilities()));
+        draft.options.putAll(
+                TableOptions.tags(options, draft.binding.catalog().capabilities(), draft.binding.options()));
         draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);

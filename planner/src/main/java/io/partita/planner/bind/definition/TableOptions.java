@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Statement.Option;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,7 @@ final class TableOptions {
     private TableOptions() {}
 
     /** The options that the schema record keeps: all but {@link OrderedOption}, {@link SwitchOptions} and {@link BillingOptions}. */
-    static Map<String, String> tags(List<Option> options, Capabilities store) {
+    static Map<String, String> tags(List<Option> options, Capabilities store, SessionOptions session) {
         Map<String, String> tags = new HashMap<>();
         for (Option option : options) {
             String name = option.name().text().toLowerCase(Locale.ROOT);
@@ -42,6 +43,11 @@ final class TableOptions {
                                     + ", ordered = true | false, stream = 'new_and_old' | 'new' | 'old' | 'keys' | 'off', ttl = column, pitr = true | false | days, and for capacity "
                                     + String.join(", ", BillingOptions.NAMES),
                             option.position()));
+            if (name.equals("scan")) {
+                session.requireAllowed(
+                        SessionOptions.ScanPolicy.valueOf(choice.valueOf(option).toUpperCase(Locale.ROOT)),
+                        option.position());
+            }
             if (tags.put(choice.tag(), choice.valueOf(option)) != null) {
                 throw Refusal.twice("option", option.name());
             } else if (GatedTables.ALWAYS.equals(tags.get(GatedTables.OPTION)) && !store.hasGate()) {

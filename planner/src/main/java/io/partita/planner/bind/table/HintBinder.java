@@ -109,6 +109,7 @@ public final class HintBinder {
                 if (policy == null) {
                     throw malformed(hint, "reject, warn or allow");
                 }
+                binding.options().requireAllowed(policy, hint.position());
             }
             case "SEGMENTS" -> segments = segments(hint);
             case SegmentHint.NAME -> {

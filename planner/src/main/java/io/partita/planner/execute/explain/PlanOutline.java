@@ -84,8 +84,8 @@ final class PlanOutline {
             return Outline.of("AdvisoryLocks", of(advisory.query()));
         } else if (plan instanceof Plan.LockingTables) {
             return Outline.of("LockTables");
-        } else if (plan instanceof Plan.SettingLockTimeout) {
-            return Outline.of("Set lock time-out");
+        } else if (plan instanceof Plan.SettingTimeout) {
+            return Outline.of("Set time-out");
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("MoveSequences", of(taking.query()));
         } else if (plan instanceof Plan.BackingUp backup) {

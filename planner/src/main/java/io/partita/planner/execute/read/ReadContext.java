@@ -3,6 +3,8 @@ package io.partita.planner.execute.read;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.ScanCost;
@@ -96,6 +98,12 @@ public record ReadContext(
         AccessHints hints = access.hints();
         double budget =
                 hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
+        if (options().work().isCostFixed()
+                && options().maxReadUnits() > 0
+                && budget > options().maxReadUnits()) {
+            throw new QueryException(
+                    QueryErrorCode.BUDGET_EXCEEDED, "a hint of this session cannot raise the budget (maxReadUnits)");
+        }
         return new MeteredStore(store, execution, budget, ReadGate.of(access, demand, this), state);
     }
 }

@@ -32,6 +32,10 @@ final class Inputs {
         this.values = values;
     }
 
+    Arguments arguments() {
+        return arguments;
+    }
+
     int count() {
         return values.length;
     }

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.PostgresqlSettings;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,8 @@ public final class ServerFacts {
     private ServerFacts() {}
 
     static AttributeValue setting(Inputs in) {
-        for (PostgresqlSettings.Setting setting : PostgresqlSettings.in(in.timeZone())) {
+        for (PostgresqlSettings.Setting setting :
+                PostgresqlSettings.of(in.arguments().execution())) {
             if (setting.name().equalsIgnoreCase(in.text(0))) {
                 return AttributeValue.of(setting.value());
             }
@@ -33,6 +35,14 @@ public final class ServerFacts {
         }
         throw new QueryException(
                 QueryErrorCode.UNKNOWN_INDEX, "there is no setting " + in.text(0) + "; SHOW ALL lists them");
+    }
+
+    static AttributeValue backend(Inputs in) {
+        Execution execution = in.arguments().execution();
+        return AttributeValue.of(
+                execution == null
+                        ? 0
+                        : Long.parseLong(execution.settings().getOrDefault(PostgresqlSettings.BACKEND, "0")));
     }
 
     /** The build writes the version into a resource. */

@@ -181,6 +181,10 @@ final class StringFunctions {
                     "CURRENT_SETTING(name STRING [, optional BOOLEAN]) STRING",
                     "a setting of SHOW ALL; NULL for an unknown one that is optional",
                     ServerFacts::setting),
+            strict(
+                    "PG_BACKEND_PID() INTEGER",
+                    "the number of a session of PostgreSQL's protocol, else 0",
+                    ServerFacts::backend),
             strict("CURRENT_SCHEMA() STRING", "always public", in -> AttributeValue.of("public")),
             strict(
                     "CURRENT_TIMEZONE() STRING",

@@ -10,6 +10,9 @@ import java.util.Locale;
  * @param extent how much of the table or index is read, in words
  */
 public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
+    /** What the line with the driver's cures begins with. */
+    public static final String CURE = "to read it:";
+
     /** Above it, half a unit is of no interest. */
     private static final double EXACT = 10;
 
@@ -44,7 +47,7 @@ public record ScanRefusal(SegmentedScan scan, String limit, String extent) {
     public String message(String reason) {
         return "the statement would read " + reason
                 + "\n"
-                + "to read it: scanPolicy=allow in the URL, the hint /*+ SCAN(allow) */ after the first word, or ALTER"
+                + CURE + " scanPolicy=allow in the URL, the hint /*+ SCAN(allow) */ after the first word, or ALTER"
                 + " TABLE "
                 + PathText.quoted(scan.table().name())
                 + " SET (scan = 'allow'); EXPLAIN shows what would avoid it";

@@ -99,11 +99,12 @@ public sealed interface Plan {
     record AdvisoryLocking(Reading query, boolean isOfTransaction) implements Plan {}
 
     /**
-     * SET lock_timeout, which a connection executes by itself.
+     * SET lock_timeout or statement_timeout, which a connection executes by itself.
      *
      * @param timeout null for that of the connection's properties
      */
-    record SettingLockTimeout(@Nullable Duration timeout, boolean endsWithTransaction) implements Plan {}
+    record SettingTimeout(boolean isOfStatements, @Nullable Duration timeout, boolean endsWithTransaction)
+            implements Plan {}
 
     /** Items written by their keys. */
     record Writing(WritePlan write) implements Plan {}
@@ -211,7 +212,11 @@ public sealed interface Plan {
     record CopyingOut(String query, CopyFormat format) implements Plan {}
 
     /** CHECK TABLE: rebuilds guards and hidden attributes, and returns the violations. */
-    record CheckingTable(String table) implements Plan {}
+    record CheckingTable(String table) implements Plan {
+        public static final List<ColumnDescription> COLUMNS = List.of(
+                new ColumnDescription("constraint_name", SqlType.STRING, null, null),
+                new ColumnDescription("violation", SqlType.STRING, null, null));
+    }
 
     /**
      * CREATE VIEW.
@@ -398,5 +403,8 @@ public sealed interface Plan {
     }
 
     /** EXPLAIN of another plan. */
-    record Explaining(Plan plan, boolean analyze, ExplainFormat format) implements Plan {}
+    record Explaining(Plan plan, boolean analyze, ExplainFormat format) implements Plan {
+        public static final List<ColumnDescription> COLUMNS =
+                List.of(new ColumnDescription("plan", SqlType.STRING, null, null));
+    }
 }

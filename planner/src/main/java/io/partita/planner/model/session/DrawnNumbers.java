@@ -41,6 +41,11 @@ public final class DrawnNumbers {
         last = later.last().isEmpty() ? last : later.last();
     }
 
+    public synchronized void clear() {
+        bySequence.clear();
+        last = "";
+    }
+
     public synchronized void drew(String sequence, long number) {
         last = key(sequence);
         bySequence.put(last, number);

@@ -43,6 +43,7 @@ public final class Execution extends CallLimit {
     private volatile boolean cancelled;
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
+    private Map<String, String> settings = Map.of();
     private volatile Consumer<Progress> listener = progress -> {};
 
     /**
@@ -73,6 +74,7 @@ public final class Execution extends CallLimit {
         Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
         child.drawn = drawn;
+        child.settings = settings;
         return child;
     }
 
@@ -100,6 +102,15 @@ public final class Execution extends CallLimit {
     /** Those of its connection. An execution without one remembers none. */
     public DrawnNumbers drawn() {
         return drawn == null ? new DrawnNumbers() : drawn;
+    }
+
+    /** Gives it those {@link PostgresqlSettings} of its connection that differ from the defaults, before it begins. */
+    public void show(Map<String, String> changed) {
+        settings = changed;
+    }
+
+    public Map<String, String> settings() {
+        return settings;
     }
 
     /** Names the holder of the advisory locks that the statement takes. */

@@ -1,5 +1,8 @@
 package io.partita.planner.model.session;
 
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.Consumer;
@@ -142,8 +145,20 @@ public record SessionOptions(
         return with(copy -> copy.hidesExpired = value);
     }
 
+    public SessionOptions withUser(String value) {
+        return with(copy -> copy.user = value);
+    }
+
     public SessionOptions withWork(WorkLimits value) {
         return with(copy -> copy.work = value);
+    }
+
+    /** Refuses a scan policy of a statement that is looser than a fixed one. */
+    public void requireAllowed(ScanPolicy wanted, Position position) {
+        if (work.isCostFixed() && wanted.compareTo(scanPolicy) > 0) {
+            throw new QueryException(
+                    QueryErrorCode.SCAN_REFUSED, "a statement of this session cannot loosen the scan policy", position);
+        }
     }
 
     /** The options of a session in a time zone; the same object if that changes nothing. */
@@ -165,7 +180,7 @@ public record SessionOptions(
                 copy.maxReadUnits,
                 copy.consistentReads,
                 copy.maxIntermediateBytes,
-                user,
+                copy.user,
                 unknownNames,
                 copy.transactions,
                 copy.hidesExpired,
@@ -189,6 +204,7 @@ public record SessionOptions(
         TransactionOptions transactions = transactions();
         boolean hidesExpired = hidesExpired();
         WorkLimits work = work();
+        String user = user();
         boolean isInUtc = isInUtc();
     }
 }

@@ -34,6 +34,7 @@ record House(String root) {
         PLANNER("planner", "planner"),
         SESSIONS("sessions", "session"),
         DRIVER("jdbc-driver", "jdbc"),
+        PGWIRE("pgwire", "pgwire"),
         WORKBENCH("tools-integration/workbench", "workbench"),
         SHELL("tools-integration/shell", "shell"),
         TEST_SERVER("tools-integration/test", "test"),
@@ -64,7 +65,7 @@ record House(String root) {
                 case PLANNER -> Set.of(PARSER, API);
                 case SESSIONS -> Set.of(PLANNER, PARSER, API);
                 case DRIVER -> Set.of(SESSIONS, PLANNER, CACHE, API);
-                case WORKBENCH -> Set.of(DRIVER, API);
+                case PGWIRE, WORKBENCH -> Set.of(DRIVER, API);
                 case SHELL ->
                     Set.of(
                             DRIVER,

@@ -128,6 +128,7 @@ final class HouseRules {
                         "java.sql",
                         "java.sql..",
                         house.packages(Module.DRIVER),
+                        house.packages(Module.PGWIRE),
                         house.packages(Module.WORKBENCH),
                         house.packages(Module.SHELL),
                         house.packages(Module.ADAPTERS),

@@ -63,6 +63,13 @@ public final class DemoCommand implements Callable<Integer> {
     private int port;
 
     @Option(
+            names = "--pg-port",
+            paramLabel = "PORT",
+            description =
+                    "The port of the first node for PostgreSQL's clients; the other nodes take the next ones. Default: none.")
+    private @Nullable Integer postgresqlPort;
+
+    @Option(
             names = "--throttle",
             description = "Limit requests to the capacity of their tables, as Amazon DynamoDB does.")
     private boolean throttle;
@@ -84,6 +91,9 @@ public final class DemoCommand implements Callable<Integer> {
                     specification.commandLine(), "--port must be from 1 to " + (65_535 - NODES.size()));
         } else if (regions < 1 || regions > REGIONS.size()) {
             throw new ParameterException(specification.commandLine(), "--regions must be from 1 to " + REGIONS.size());
+        } else if (postgresqlPort != null && (postgresqlPort < 1 || postgresqlPort > 65_535 - REGIONS.size())) {
+            throw new ParameterException(
+                    specification.commandLine(), "--pg-port must be from 1 to " + (65_535 - REGIONS.size()));
         }
         PrintWriter output = specification.commandLine().getOut();
         Path directory = data == null ? Files.createTempDirectory("partita-demo") : Files.createDirectories(data);
@@ -100,6 +110,9 @@ public final class DemoCommand implements Callable<Integer> {
                 startRegions(directory, output);
             } else {
                 start(directory, output);
+            }
+            if (postgresqlPort != null) {
+                say(output, "psql:  psql -h 127.0.0.1 -p " + postgresqlPort + " partita");
             }
             say(
                     output,
@@ -136,7 +149,7 @@ public final class DemoCommand implements Callable<Integer> {
                             "--zone=zone-" + (i + 1),
                             "--listen=127.0.0.1:" + internal.get(i),
                             "--join=" + join),
-                    throttle);
+                    options(node));
         }
         for (DemoNode node : nodes) {
             node.awaitReady(PATIENCE);
@@ -167,7 +180,7 @@ public final class DemoCommand implements Callable<Integer> {
                     .filter(other -> !other.equals(node))
                     .forEach(other -> arguments.add("--peer-region=" + other.name() + "=http://" + other.answering()));
             say(output, "Starting region " + node.name() + " at http://" + node.answering() + " ...");
-            node.start(main(), arguments, throttle);
+            node.start(main(), arguments, options(node));
         }
         for (DemoNode node : nodes) {
             node.awaitReady(PATIENCE);
@@ -184,6 +197,15 @@ public final class DemoCommand implements Callable<Integer> {
                 output,
                 "Then:  partita sql //" + nodes.get(1).answering()
                         + " -e \"SELECT * FROM notes; SHOW REPLICAS notes\"");
+    }
+
+    /** The options of a node that follow from those of this command. */
+    private List<String> options(DemoNode node) {
+        List<String> options = new ArrayList<>(throttle ? List.of("--throttle") : List.of());
+        if (postgresqlPort != null) {
+            options.addAll(List.of("--pg-port=" + (postgresqlPort + nodes.indexOf(node)), "--pg-allow-loosening"));
+        }
+        return options;
     }
 
     private Class<?> main() {

@@ -67,7 +67,7 @@ final class DemoNode {
      * @param main the class of the command {@code partita}
      * @param arguments the subcommand, and the options that belong to it alone
      */
-    void start(Class<?> main, List<String> arguments, boolean throttles) throws IOException {
+    void start(Class<?> main, List<String> arguments, List<String> options) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-Xmx384m");
@@ -83,9 +83,7 @@ final class DemoNode {
                 "--port=" + port,
                 "--management-port=" + managementPort,
                 "--no-auth"));
-        if (throttles) {
-            command.add("--throttle");
-        }
+        command.addAll(options);
         process = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log().toFile())

@@ -11,7 +11,7 @@ final class CertificateOptions {
     @Option(
             names = "--tls-cert",
             paramLabel = "FILE",
-            description = "The certificate (PEM) for HTTPS, followed by those that signed it.")
+            description = "The certificate (PEM) for TLS, followed by those that signed it.")
     private @Nullable Path certificate;
 
     @Option(names = "--tls-key", paramLabel = "FILE", description = "The private key (PEM) of that certificate.")

@@ -7,15 +7,19 @@ import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.regions.RegionalStore;
 import io.partita.engine.regions.message.Peers;
+import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.metrics.ArchiveMetrics;
 import io.partita.engine.server.metrics.CapacityMetrics;
 import io.partita.engine.server.metrics.ReductionMetrics;
 import io.partita.engine.server.metrics.RegionMetrics;
+import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.table.TableStates.Delays;
+import io.partita.pgwire.PostgresqlListener;
 import io.partita.shell.options.CreationNotice;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -67,6 +71,9 @@ abstract class EngineCommand extends ServingCommand {
     @Mixin
     private PeerRegions peers = new PeerRegions();
 
+    @Mixin
+    private PostgresqlOptions postgresql = new PostgresqlOptions();
+
     private Buckets buckets = Buckets.NONE;
 
     /** Opens the engine, which the caller closes. */
@@ -81,6 +88,10 @@ abstract class EngineCommand extends ServingCommand {
             throw wrongUsage("--max-sessions takes a number from 0");
         } else if (archive.fault() != null) {
             throw wrongUsage(String.valueOf(archive.fault()));
+        }
+        String fault = postgresql.check(maxSessions);
+        if (fault != null) {
+            throw wrongUsage(fault);
         }
         try {
             peers.check(region());
@@ -112,5 +123,14 @@ abstract class EngineCommand extends ServingCommand {
         server.delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
                 .buckets(buckets)
                 .maxSessions(maxSessions);
+    }
+
+    @Override
+    final List<String> openBeside(PartitaServer server, ServerOptions options) throws IOException {
+        PostgresqlListener listener = postgresql.open(server, options);
+        return listener == null
+                ? List.of()
+                : List.of(PostgresqlOptions.greeting(
+                        closeAtStop(listener), options.authentication() != Authentication.NONE));
     }
 }

@@ -125,6 +125,11 @@ abstract class ServingCommand implements Callable<Integer> {
     /** Adds the options of the server that belong to this kind of store. */
     abstract void configure(ServerOptions.Builder server);
 
+    /** Opens further ports beside the server, and returns the lines that announce them. */
+    List<String> openBeside(PartitaServer server, ServerOptions options) throws IOException {
+        return List.of();
+    }
+
     /** Has something closed when the process stops, after all that is opened later. */
     final <T extends AutoCloseable> T closeAtStop(T part) {
         opened.push(part);
@@ -249,8 +254,10 @@ abstract class ServingCommand implements Callable<Integer> {
         configure(options);
         PartitaServer started = PartitaServer.open(store, options.build());
         opened.push(started);
+        List<String> beside = openBeside(started, options.build());
         server = started;
         greet(output, started.address(), firstUser);
+        beside.forEach(output::println);
         if (!host.isLoopbackAddress() && !certificates.areGiven()) {
             LOG.log(
                     Level.WARNING,

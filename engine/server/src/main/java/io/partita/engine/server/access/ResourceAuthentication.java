@@ -20,6 +20,7 @@ import io.partita.engine.server.policy.PolicyException;
 import io.partita.engine.server.policy.Principal;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Authentication.Caller;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -53,17 +54,26 @@ public final class ResourceAuthentication implements Authentication {
 
     @Override
     public Caller authenticate(HttpCall call) {
-        return underPolicies(users.authenticate(call), call);
+        return underPolicies(users.authenticate(call), call.peer());
     }
 
     @Override
     public Admission admit(HttpCall call) {
-        Admission own = users.admit(call);
-        return new Admission(own.identity(), () -> underPolicies(own.caller().get(), call));
+        return underPolicies(users.admit(call), call.peer());
     }
 
-    private Caller underPolicies(Caller caller, HttpCall call) {
-        Permission own = new UnderPolicies(caller.permission(), call);
+    @Override
+    public @Nullable Claim claim(String keyId, InetSocketAddress peer) {
+        Claim own = users.claim(keyId, peer);
+        return own == null ? null : new Claim(underPolicies(own.admission(), peer), own.password());
+    }
+
+    private Admission underPolicies(Admission own, InetSocketAddress peer) {
+        return new Admission(own.identity(), () -> underPolicies(own.caller().get(), peer));
+    }
+
+    private Caller underPolicies(Caller caller, InetSocketAddress peer) {
+        Permission own = new UnderPolicies(caller.permission(), peer);
         // A cache node without users leaves all rights to its endpoint.
         boolean derivesRights = isEngine || caller.permission() instanceof PolicyPermission;
         return new Caller(caller.name(), derivesRights ? new GuardPermission(own, store, owners, resources) : own);
@@ -101,11 +111,11 @@ public final class ResourceAuthentication implements Authentication {
 
     private final class UnderPolicies implements Permission {
         private final Permission own;
-        private final HttpCall call;
+        private final InetSocketAddress peer;
 
-        UnderPolicies(Permission own, HttpCall call) {
+        UnderPolicies(Permission own, InetSocketAddress peer) {
             this.own = own;
-            this.call = call;
+            this.peer = peer;
         }
 
         private Permission under(@Nullable Policy policy) {
@@ -113,7 +123,7 @@ public final class ResourceAuthentication implements Authentication {
                     ? own
                     : new PolicyPermission(
                             (own instanceof PolicyPermission user ? user.permissions() : anonymous).under(policy),
-                            call.peer());
+                            peer);
         }
 
         private boolean isRoot() {

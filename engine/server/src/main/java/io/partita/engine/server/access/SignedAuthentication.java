@@ -50,8 +50,18 @@ public final class SignedAuthentication implements Authentication {
     /** Each state of the credentials has its own keys, so a session that begins after a change shares nothing with earlier ones. */
     @Override
     public Admission admit(HttpCall call) {
-        AccessKey key = ofDriver.verify(signedRequest(call)).key();
-        InetSocketAddress peer = call.peer();
+        return admission(ofDriver.verify(signedRequest(call)).key(), call.peer());
+    }
+
+    @Override
+    public @Nullable Claim claim(String keyId, InetSocketAddress peer) {
+        AccessKey key = identities.find(keyId);
+        return key == null || !key.isStill(key, clock.instant())
+                ? null
+                : new Claim(admission(key, peer), key.password());
+    }
+
+    private Admission admission(AccessKey key, InetSocketAddress peer) {
         return new Admission(
                 key, () -> caller(key.isStill(identities.find(key.id()), clock.instant()) ? key : null, peer));
     }

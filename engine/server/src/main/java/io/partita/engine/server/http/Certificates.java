@@ -2,14 +2,17 @@ package io.partita.engine.server.http;
 
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandler;
+import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 import io.partita.engine.api.file.PemFiles;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -18,6 +21,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLSocket;
 
 /**
  * The certificate of a listener, from two PEM files. New connections have the files as they are: when one has changed
@@ -29,6 +33,7 @@ public final class Certificates {
     private static final long HANDSHAKE_MILLIS = 10_000;
     private static final long LOOK_NANOS = 1_000_000_000;
 
+    private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
     private static final Duration SOON = Duration.ofDays(21);
 
     /** Those of TLS 1.3, and of 1.2 those whose recordings stay secret when the key of the certificate is lost. */
@@ -90,7 +95,8 @@ public final class Certificates {
     private Loaded load(List<FileTime> modified) throws IOException {
         PemFiles files = PemFiles.read(chain, key);
         SslContext context = SslContextBuilder.forServer(files.key(), files.chain())
-                .protocols("TLSv1.3", "TLSv1.2")
+                .sslProvider(SslProvider.JDK)
+                .protocols(PROTOCOLS)
                 .ciphers(CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .build();
         return new Loaded(context, files.chain().get(0).getNotAfter().toInstant(), modified);
@@ -120,14 +126,27 @@ public final class Certificates {
 
     /** What encrypts one connection. */
     ChannelHandler handler(ByteBufAllocator allocator) {
+        SslHandler handler = current().newHandler(allocator);
+        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
+        return handler;
+    }
+
+    /** Lays TLS over an accepted socket. The first read or write makes the handshake. */
+    public SSLSocket secure(Socket accepted) throws IOException {
+        JdkSslContext context = current();
+        SSLSocket socket = (SSLSocket) context.context().getSocketFactory().createSocket(accepted, null, true);
+        socket.setEnabledProtocols(PROTOCOLS.toArray(String[]::new));
+        socket.setEnabledCipherSuites(context.cipherSuites().toArray(String[]::new));
+        return socket;
+    }
+
+    private JdkSslContext current() {
         long now = nanoTime.getAsLong();
         if (now - lookedAt > LOOK_NANOS) {
             lookedAt = now;
             reload();
         }
-        SslHandler handler = loaded.context().newHandler(allocator);
-        handler.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS);
-        return handler;
+        return (JdkSslContext) loaded.context();
     }
 
     private synchronized void reload() {

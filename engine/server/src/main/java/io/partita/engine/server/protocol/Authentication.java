@@ -1,15 +1,20 @@
 package io.partita.engine.server.protocol;
 
+import io.partita.engine.api.endpoint.Secret;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.http.HttpCall;
+import java.net.InetSocketAddress;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out who calls. Safe for any number of threads. */
 @FunctionalInterface
 public interface Authentication {
 
+    Caller ANONYMOUS = new Caller("anonymous", Permission.EVERYTHING);
+
     /** Nobody is asked, and everybody may do everything. */
-    Authentication NONE = call -> new Caller("anonymous", Permission.EVERYTHING);
+    Authentication NONE = call -> ANONYMOUS;
 
     /**
      * Who calls, and what they may do.
@@ -23,6 +28,14 @@ public interface Authentication {
         Caller caller = authenticate(call);
         return new Admission(caller, () -> caller);
     }
+
+    /** The admission that an access key would get, or null if there is no such key. The caller checks the password. */
+    default @Nullable Claim claim(String keyId, InetSocketAddress peer) {
+        return this == NONE ? new Claim(new Admission(ANONYMOUS, () -> ANONYMOUS), null) : null;
+    }
+
+    /** An admission, and the password that earns it; null if none is needed. */
+    record Claim(Admission admission, @Nullable Secret password) {}
 
     /**
      * A caller who was authenticated once.

@@ -3,6 +3,7 @@ package io.partita.engine.server.session;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.session.Handshake;
 import io.partita.engine.api.session.InProcessEndpoint;
+import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.api.session.SessionService;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The server's part of the {@link Handshake}. The policies of the admitted user apply to each call of the {@link SessionStore}.
  */
-public final class SessionEntrance implements Upgrades, AutoCloseable {
+public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseable {
     private static final int MAX_PREFIX_LENGTH = 255;
 
     private final SessionService service;
@@ -88,6 +89,17 @@ public final class SessionEntrance implements Upgrades, AutoCloseable {
             // The client's next ordinary request gets the reason.
             return null;
         }
+    }
+
+    @Override
+    public SessionService service() {
+        return service;
+    }
+
+    @Override
+    public @Nullable KeyHolder find(String keyId, InetSocketAddress peer) {
+        Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
+        return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.partita.engine.server.signature;
 
+import io.partita.engine.api.endpoint.Secret;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,11 @@ public final class AccessKey {
     /** The name of the user to whom the key belongs. */
     public String userName() {
         return userName;
+    }
+
+    /** The password for protocols without signatures: the secret, and for a temporary key a colon and its token. */
+    public Secret password() {
+        return new Secret(token == null ? secret : secret + ":" + token.text());
     }
 
     /** Whether this key is still valid, given the active key that has its identifier now. */

@@ -1,0 +1,151 @@
+package io.partita.jdbc;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.copy.CopyLoad;
+import io.partita.jdbc.metadata.DescribedTypes;
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.jdbc.open.ConnectionSettings;
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.jdbc.open.StoreTarget;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.LocalTransaction;
+import io.partita.session.service.SessionLimits;
+import io.partita.session.service.UserWorkspace;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Properties;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection for a server of another protocol, and no part of the driver's API. It has the transactions, settings, locks and COPY of
+ * JDBC, but works with the planner's statements and values, and lets the planner's exceptions pass. For one thread at a time.
+ */
+public final class DirectConnection implements AutoCloseable {
+    private final SessionConnection connection;
+    private final SessionTransactions transactions;
+
+    private DirectConnection(SessionConnection connection) {
+        this.connection = connection;
+        this.transactions = connection.transactions();
+    }
+
+    /** Connects as the driver does. */
+    public static DirectConnection to(String url, Properties properties) throws SQLException {
+        return new DirectConnection(
+                (SessionConnection) Objects.requireNonNull(new PartitaDriver().connect(url, properties)));
+    }
+
+    /** Connects to a workspace of this process, which has the table prefix of the settings. */
+    public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings) {
+        return new DirectConnection(new SessionConnection(
+                new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
+                StoreLease.of(workspace, settings.text(ConnectionProperty.TABLE_PREFIX)),
+                workspace.engine(),
+                System::nanoTime));
+    }
+
+    /** The same connection, to end its transactions and to change its properties. */
+    public PartitaConnection jdbc() {
+        return connection;
+    }
+
+    public QueryEngine engine() {
+        return connection.engine();
+    }
+
+    /** The options of the next statement. They are the same object until a setting changes. */
+    public SessionOptions options() {
+        return connection.optionsIn(timeZone());
+    }
+
+    public ZoneId timeZone() {
+        return connection.timeZone();
+    }
+
+    public DescribedTypes types() {
+        return new DescribedTypes(engine().catalog(), connection.typeMapping());
+    }
+
+    public Execution newExecution(SessionOptions options, Execution.Deadline deadline) {
+        Execution execution = new Execution(
+                options, 0, (int) connection.settings().number(ConnectionProperty.FETCH_SIZE), deadline, timeZone());
+        execution.continueFrom(connection.drawn());
+        return execution;
+    }
+
+    /** The deadline of a statement that begins now. */
+    public Execution.Deadline deadline() {
+        return connection.deadline(connection.settings().number(ConnectionProperty.QUERY_TIMEOUT));
+    }
+
+    public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
+            throws SQLException {
+        if (query.lastPlan() instanceof Plan.Transacting control
+                && control.step() == Plan.TransactionStep.SAVEPOINT
+                && transactions.savepoints().size() >= SessionLimits.SAVEPOINTS) {
+            throw new QueryException(
+                    QueryErrorCode.LIMIT_EXCEEDED,
+                    "a transaction has at most " + SessionLimits.SAVEPOINTS + " savepoints; release some");
+        }
+        return connection.execute(query, parameters, execution);
+    }
+
+    /** Prepares the load of a COPY FROM. */
+    public CopyLoad load(PreparedQuery copy, Execution execution) throws SQLException {
+        connection.requireMayWrite(copy);
+        return new CopyLoad((Plan.CopyingIn) copy.plan(), new ConnectionCopy(connection, execution), execution);
+    }
+
+    /** Names settings of the protocol that SHOW and CURRENT_SETTING give. */
+    public void show(Map<String, String> settings) {
+        connection.show(settings);
+    }
+
+    public void forgetDrawnNumbers() {
+        connection.drawn().clear();
+    }
+
+    public void releaseAdvisoryLocks() {
+        transactions.releaseAdvisoryLocks();
+    }
+
+    /** Does what SET TRANSACTION does. */
+    public void setTransaction(Plan.Transacting modes) throws SQLException {
+        transactions.set(modes);
+    }
+
+    /** Lets an error abort the transaction in progress, if there is one. */
+    public void abort(SQLException failure) {
+        transactions.abort(failure);
+    }
+
+    public boolean isAborted() {
+        return transactions.hasFailed();
+    }
+
+    public void requireNotAborted() throws SQLException {
+        transactions.requireNoFailure();
+    }
+
+    /** An estimate of the heap that the transaction takes. Any thread may ask. */
+    public long heldBytes() {
+        LocalTransaction local = transactions.local();
+        return local == null ? 0 : local.heapBytes();
+    }
+
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

@@ -1,0 +1,95 @@
+package io.partita.pgwire.frame;
+
+import io.partita.engine.api.error.ControlCharacters;
+import io.partita.parser.SyntaxException;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.QueryException;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** An error or a notice, as the fields that PostgreSQL's clients read. */
+public final class ErrorResponse {
+    /** Clients act on PostgreSQL's codes, where Partita's driver has its own. */
+    private static final Map<String, String> STATES = Map.of(
+            "57P05", "57014", "0AP02", "0A000", "42P99", "0A000", "22018", "22P02", "07001", "42P02", "28000", "42501");
+
+    /** The words of PostgreSQL. With the name of its routine, they make drivers prepare the statement again. */
+    public static final String CHANGED_RESULT = "cached plan must not change result type";
+
+    /** A client shows the place itself. */
+    private static final Pattern PLACE = Pattern.compile("^line \\d+, column \\d+: |\\n.*\\n *\\^+(?=\\n|$)");
+
+    private static final Pattern CONSTRAINT = Pattern.compile("constraint \"(.*?)\" of table \"(.*)\"");
+
+    private final ServerMessage kind;
+    private final Map<Character, String> fields = new LinkedHashMap<>();
+
+    private ErrorResponse(ServerMessage kind, String severity, String state, String message) {
+        this.kind = kind;
+        fields.put('S', severity);
+        fields.put('V', severity);
+        fields.put('C', state);
+        fields.put('M', message);
+    }
+
+    public static ErrorResponse warning(String state, String message) {
+        return new ErrorResponse(ServerMessage.NOTICE, "WARNING", state, ControlCharacters.escapedLines(message));
+    }
+
+    /** The reason why a connection ends. */
+    public static ErrorResponse fatal(SQLException reason) {
+        return new ErrorResponse(ServerMessage.ERROR, "FATAL", reason.getSQLState(), reason.getMessage());
+    }
+
+    /**
+     * The failure of a statement.
+     *
+     * @param text what the client has sent, or empty if no position applies
+     * @param offset where the statement begins in that text
+     */
+    public static ErrorResponse of(SQLException failure, String text, int offset) {
+        ErrorResponse error = new ErrorResponse(
+                ServerMessage.ERROR,
+                "ERROR",
+                STATES.getOrDefault(failure.getSQLState(), failure.getSQLState()),
+                failure.getMessage());
+        if (failure.getMessage().equals(CHANGED_RESULT)) {
+            error.fields.put('R', "RevalidateCachedQuery");
+        }
+        if (failure.getCause() instanceof QueryException cause) {
+            Position position =
+                    cause.getCause() instanceof SyntaxException syntax ? syntax.position() : cause.position();
+            if (!position.equals(Position.NONE) && !text.isEmpty() && offset + position.offset() <= text.length()) {
+                error.fields.put('M', PLACE.matcher(failure.getMessage()).replaceAll(""));
+                error.fields.put('P', String.valueOf(text.codePointCount(0, offset + position.offset()) + 1));
+            }
+            Matcher constraint = CONSTRAINT.matcher(String.valueOf(cause.constraint()));
+            if (constraint.matches()) {
+                error.fields.put('n', constraint.group(1));
+                error.fields.put('t', constraint.group(2));
+            }
+        }
+        return error;
+    }
+
+    /** Adds a hint, which replaces the lines of the message that begin with some words. */
+    public void replaceCure(String beginning, String hint) {
+        fields.put(
+                'M',
+                fields.get('M')
+                        .lines()
+                        .filter(line -> !line.startsWith(beginning))
+                        .collect(Collectors.joining("\n")));
+        fields.put('H', hint);
+    }
+
+    public void send(Outbox out) {
+        out.begin(kind);
+        fields.forEach((code, value) -> out.letter(code).text(value));
+        out.letter('\0').end();
+    }
+}

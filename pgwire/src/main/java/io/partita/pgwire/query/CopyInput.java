@@ -1,0 +1,111 @@
+package io.partita.pgwire.query;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.partita.jdbc.copy.CopyLoad;
+import io.partita.pgwire.frame.ClientMessage;
+import io.partita.pgwire.frame.ClientSocket;
+import io.partita.pgwire.frame.Outbox;
+import io.partita.pgwire.frame.ServerMessage;
+import io.partita.pgwire.frame.WireError;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.sql.SQLException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The data of COPY FROM STDIN, as it arrives in messages. */
+final class CopyInput extends InputStream {
+    private final ClientSocket socket;
+    private final Execution execution;
+    private ByteArrayInputStream part = new ByteArrayInputStream(new byte[0]);
+    private boolean isDone;
+    private @Nullable SQLException failure;
+
+    private CopyInput(ClientSocket socket, Execution execution) {
+        this.socket = socket;
+        this.execution = execution;
+    }
+
+    /** Asks the client for the rows, loads them, and returns their number. */
+    static long load(ClientSession session, PreparedQuery copy, Execution execution) throws SQLException {
+        CopyLoad load = session.connection().load(copy, execution);
+        announce(
+                ServerMessage.COPY_IN,
+                ((Plan.CopyingIn) copy.lastPlan()).columns().size(),
+                session.out());
+        session.out().flush();
+        CopyInput input = new CopyInput(session.socket(), execution);
+        try {
+            return load.run(new InputStreamReader(input, UTF_8.newDecoder()), isLarge -> {
+                // The client can still fail the COPY after a line that marks the end of the data.
+                while (!input.isDone) {
+                    input.receive();
+                }
+                if (isLarge && session.block().hasDefined()) {
+                    session.block().suspend();
+                }
+            });
+        } catch (SQLException refused) {
+            throw Objects.requireNonNullElse(input.failure, refused);
+        } finally {
+            session.block().resume();
+        }
+    }
+
+    /** Sends CopyInResponse or CopyOutResponse for columns of text. */
+    static void announce(ServerMessage direction, int columns, Outbox out) {
+        out.begin(direction)
+                .letter('\0')
+                .int16(columns)
+                .bytes(new byte[columns * Short.BYTES])
+                .end();
+    }
+
+    @Override
+    public int read() throws IOException {
+        return filled().read();
+    }
+
+    @Override
+    public int read(byte[] target, int offset, int length) throws IOException {
+        return filled().read(target, offset, length);
+    }
+
+    private InputStream filled() throws IOException {
+        try {
+            while (part.available() == 0 && !isDone) {
+                receive();
+            }
+            return part;
+        } catch (SQLException refused) {
+            failure = refused;
+            throw new IOException(refused);
+        }
+    }
+
+    private void receive() throws SQLException {
+        ClientMessage message = socket.receive();
+        execution.checkRunning();
+        switch (message.type()) {
+            case 'd' -> part = new ByteArrayInputStream(message.rest());
+            case 'c' -> isDone = true;
+            case 'f' -> throw WireError.CANCELLED.of("COPY from stdin failed: " + message.text());
+            case 'H', 'S' -> {
+                // A client sends Flush or Sync before it knows that the statement is a COPY.
+            }
+            default -> throw ClientSocket.violation("a message of type " + (int) message.type() + " came during COPY");
+        }
+        // The rows wait in a temporary file until all are checked.
+        long most = Math.max(
+                execution.options().work().maxSpillBytes(), execution.options().maxIntermediateBytes());
+        if (execution.spill(message.size()) > most) {
+            throw WireError.LIMIT_EXCEEDED.of("COPY takes at most " + most + " bytes (maxSpillBytes); split the file");
+        }
+    }
+}

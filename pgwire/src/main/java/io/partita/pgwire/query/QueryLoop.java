@@ -1,0 +1,276 @@
+package io.partita.pgwire.query;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.DirectConnection;
+import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.error.SqlState;
+import io.partita.pgwire.frame.ClientMessage;
+import io.partita.pgwire.frame.ClientSocket;
+import io.partita.pgwire.frame.ConnectionEnd;
+import io.partita.pgwire.frame.ErrorResponse;
+import io.partita.pgwire.frame.Outbox;
+import io.partita.pgwire.frame.ServerMessage;
+import io.partita.pgwire.frame.WireError;
+import io.partita.pgwire.setting.ClientSettings;
+import io.partita.pgwire.value.ResultField;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Answers the messages of a session in their order. One thread answers; any thread may cancel, stop or measure it. */
+public final class QueryLoop implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(QueryLoop.class.getName());
+    private static final char QUERY = 'Q';
+    private static final char PARSE = 'P';
+    private static final char BIND = 'B';
+    private static final char DESCRIBE = 'D';
+    private static final char EXECUTE = 'E';
+    private static final char CLOSE = 'C';
+    private static final char FLUSH = 'H';
+    private static final char SYNC = 'S';
+    private static final char FUNCTION_CALL = 'F';
+    private static final char TERMINATE = 'X';
+    private static final String OF_COPY = "dcf";
+
+    private final ClientSession session;
+    private final NamedObjects objects;
+    private final Outbox out;
+    private boolean skipsToSync;
+    private boolean isReady;
+    private volatile boolean isIdle;
+
+    /** The text to which the position of an error refers, and where the statement begins in it. */
+    private String source = "";
+
+    private int offset;
+
+    public QueryLoop(ClientSocket socket, DirectConnection connection, ClientSettings settings) {
+        this.session = ClientSession.of(socket, connection, settings);
+        this.objects = session.objects();
+        this.out = socket.out();
+    }
+
+    /** Applies the client's first settings, and tells it that the session is ready. */
+    public void start(int process, Map<String, String> settings) throws SQLException {
+        session.settings().start(process, settings);
+        ready();
+    }
+
+    /** Waits for a message and answers it. Returns false if the client has ended the session. */
+    public boolean answerNext() throws SQLException {
+        ClientMessage message = session.socket().receive();
+        char type = message.type();
+        if (OF_COPY.indexOf(type) >= 0) {
+            // It is the rest of a COPY that has failed.
+            return true;
+        }
+        if (isReady) {
+            isReady = false;
+            isIdle = false;
+            session.activity().beginRequest();
+        }
+        session.activity().requireNotStopped();
+        if (type == TERMINATE || (skipsToSync && type != SYNC)) {
+            return type != TERMINATE;
+        }
+        try {
+            answer(message);
+        } catch (SQLException failure) {
+            fail(failure);
+        } catch (ConnectionEnd end) {
+            throw end;
+        } catch (RuntimeException failure) {
+            fail(SqlErrors.of(failure));
+        } catch (StackOverflowError tooDeep) {
+            fail(SqlErrors.of(tooDeep));
+        }
+        source = "";
+        if (type == QUERY || type == SYNC || type == FUNCTION_CALL) {
+            ready();
+        } else if (skipsToSync) {
+            out.flush();
+        }
+        return true;
+    }
+
+    private void answer(ClientMessage message) throws SQLException {
+        switch (message.type()) {
+            case QUERY -> query(message);
+            case PARSE -> parse(message);
+            case BIND -> bind(message);
+            case DESCRIBE, CLOSE -> describeOrClose(message);
+            case EXECUTE -> execute(message);
+            case FLUSH -> out.flush();
+            case SYNC -> session.block().finishRequest();
+            case FUNCTION_CALL ->
+                throw WireError.NOT_SUPPORTED.of(
+                        "function calls and large objects are not supported; use SELECT and BYTEA");
+
+            default -> throw ClientSocket.violation("there is no message of type " + (int) message.type());
+        }
+    }
+
+    private void query(ClientMessage message) throws SQLException {
+        source = message.text();
+        message.requireEnd();
+        objects.closeStatement("");
+        QueryText statements = new QueryText(source);
+        QueryText.Piece next = Objects.requireNonNullElse(statements.nextStatement(), new QueryText.Piece("", 0));
+        while (next != null) {
+            Portal portal = new Portal(session, parse(next, List.of()), List.of(), FormatCodes.TEXT, 0);
+            next = statements.nextStatement();
+            objects.add("", portal);
+            session.block().beforeStatement(next == null);
+            portal.executeAndDescribe();
+            objects.closePortal("");
+            if (next == null) {
+                session.block().finishRequest();
+            }
+            portal.complete();
+        }
+    }
+
+    private void parse(ClientMessage message) throws SQLException {
+        String name = message.text();
+        source = message.text();
+        List<Integer> types = new ArrayList<>();
+        for (int left = message.int16(); left > 0; left--) {
+            types.add(message.int32());
+        }
+        message.requireEnd();
+        if (name.isEmpty()) {
+            objects.closeStatement(name);
+        }
+        QueryText statements = new QueryText(source);
+        QueryText.Piece only = Objects.requireNonNullElse(statements.nextStatement(), new QueryText.Piece("", 0));
+        if (statements.nextStatement() != null) {
+            throw WireError.SYNTAX.of("a prepared statement is one statement; send the others by themselves");
+        }
+        objects.add(name, parse(only, types));
+        out.signal(ServerMessage.PARSE_COMPLETE);
+    }
+
+    private ClientStatement parse(QueryText.Piece piece, List<Integer> types) throws SQLException {
+        offset = piece.offset();
+        return session.activity().newTask().run(() -> new ClientStatement(session, piece.text(), types));
+    }
+
+    private void bind(ClientMessage message) throws SQLException {
+        String name = message.text();
+        ClientStatement statement = objects.statement(message.text());
+        Activity.Task task = session.activity().newTask();
+        List<@Nullable AttributeValue> values =
+                task.run(() -> statement.parameters().bind(message, statement.query(), task.execution()));
+        FormatCodes formats = FormatCodes.read(message);
+        message.requireEnd();
+        objects.add(
+                name,
+                new Portal(
+                        session,
+                        statement,
+                        values,
+                        formats,
+                        message.size() + task.execution().held()));
+        out.signal(ServerMessage.BIND_COMPLETE);
+    }
+
+    private void describeOrClose(ClientMessage message) throws SQLException {
+        char kind = message.letter();
+        String name = message.text();
+        message.requireEnd();
+        if (kind != 'S' && kind != 'P') {
+            throw WireError.PROTOCOL_VIOLATION.of("Describe and Close take a statement or a portal");
+        } else if (message.type() == CLOSE) {
+            if (kind == 'S') {
+                objects.closeStatement(name);
+            } else {
+                objects.closePortal(name);
+            }
+            out.signal(ServerMessage.CLOSE_COMPLETE);
+        } else if (kind == 'S') {
+            describe(objects.statement(name));
+        } else {
+            objects.portal(name).describe();
+        }
+    }
+
+    private void describe(ClientStatement statement) throws SQLException {
+        Activity.Task task = session.activity().newTask();
+        List<ResultField> fields = task.run(() -> statement.describe(task.execution()));
+        statement.parameters().describe(out);
+        ResultShapes.describe(fields, FormatCodes.TEXT, out);
+    }
+
+    private void execute(ClientMessage message) throws SQLException {
+        Portal portal = objects.portal(message.text());
+        int most = message.int32();
+        message.requireEnd();
+        if (!session.block().isOpen()) {
+            // A client expects no answer before its Sync or Flush, so waiting for its next message is safe.
+            session.block().beforeStatement(session.socket().nextType() == SYNC);
+        }
+        if (portal.execute(most > 0 ? most : Long.MAX_VALUE)) {
+            portal.complete();
+        } else {
+            out.signal(ServerMessage.PORTAL_SUSPENDED);
+        }
+    }
+
+    private void fail(SQLException failure) throws SQLException {
+        session.activity().requireNotStopped();
+        if (SqlState.DRIVER_DEFECT.code().equals(failure.getSQLState())) {
+            LOG.log(System.Logger.Level.ERROR, "A statement of PostgreSQL's protocol failed", failure);
+        }
+        ErrorResponse response = ErrorResponse.of(failure, source, offset);
+        session.settings().costs().advise(failure, response);
+        response.send(out);
+        skipsToSync = true;
+        objects.closePortal("");
+        session.block().fail(failure);
+    }
+
+    private void ready() {
+        skipsToSync = false;
+        isReady = true;
+        session.settings().report(out);
+        out.begin(ServerMessage.READY).letter(session.block().status()).end();
+        out.flush();
+        isIdle = !session.block().isOpen();
+    }
+
+    /** Cancels the request that is being answered, if there is one. */
+    public void cancel() {
+        session.activity().cancel();
+    }
+
+    /** Cancels it, and answers no further message. */
+    public void stop() {
+        session.activity().stop();
+    }
+
+    /** Whether it has neither a request nor a transaction. */
+    public boolean isIdle() {
+        return isIdle;
+    }
+
+    /** Whether a statement has run for more than a second. */
+    public boolean isSlow() {
+        return session.activity().isSlow();
+    }
+
+    public long heldBytes() {
+        return objects.heldBytes() + session.connection().heldBytes();
+    }
+
+    public long spilledBytes() {
+        return objects.spilledBytes();
+    }
+
+    @Override
+    public void close() {
+        objects.closePortals();
+    }
+}

@@ -1,0 +1,82 @@
+package io.partita.pgwire.query;
+
+import io.partita.jdbc.metadata.DescribedTypes;
+import io.partita.pgwire.frame.Outbox;
+import io.partita.pgwire.frame.ServerMessage;
+import io.partita.pgwire.frame.WireError;
+import io.partita.pgwire.value.ResultField;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.ColumnDescription;
+import java.sql.SQLException;
+import java.util.IdentityHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the fields of results. A plan describes its columns with the same list each time, so recent lists are remembered. */
+final class ResultShapes {
+    private static final int MOST_LISTS = 64;
+
+    private final DescribedTypes types;
+    private final IdentityHashMap<List<ColumnDescription>, List<ResultField>> recent = new IdentityHashMap<>();
+    private final IdentityHashMap<Plan, List<ColumnDescription>> recentPlans = new IdentityHashMap<>();
+
+    ResultShapes(DescribedTypes types) {
+        this.types = types;
+    }
+
+    List<ResultField> of(List<ColumnDescription> columns) throws SQLException {
+        if (columns.size() > Short.MAX_VALUE) {
+            throw WireError.LIMIT_EXCEEDED.of(
+                    "a result has at most " + Short.MAX_VALUE + " columns; name those that you need");
+        } else if (recent.size() > MOST_LISTS) {
+            recent.clear();
+        }
+        return recent.computeIfAbsent(
+                columns,
+                absent -> columns.stream()
+                        .map(column -> ResultField.of(column, types))
+                        .toList());
+    }
+
+    /** The fields of a plan; null if it has no rows, or if only its execution knows them. */
+    @Nullable
+    List<ResultField> of(Plan plan) throws SQLException {
+        if (recentPlans.size() > MOST_LISTS) {
+            recentPlans.clear();
+        }
+        List<ColumnDescription> columns = recentPlans.computeIfAbsent(plan, this::columns);
+        return columns == null ? null : of(columns);
+    }
+
+    private @Nullable List<ColumnDescription> columns(Plan plan) {
+        if (plan instanceof Plan.Explaining) {
+            return Plan.Explaining.COLUMNS;
+        } else if (plan instanceof Plan.CheckingTable) {
+            return Plan.CheckingTable.COLUMNS;
+        } else if (plan instanceof Plan.Staged staged) {
+            return columns(staged.main());
+        }
+        return types.columns(plan instanceof Plan.TakingNumber taking ? taking.query() : plan);
+    }
+
+    /** Sends RowDescription, or NoData for null. */
+    static void describe(@Nullable List<ResultField> fields, FormatCodes formats, Outbox out) throws SQLException {
+        if (fields == null) {
+            out.signal(ServerMessage.NO_DATA);
+            return;
+        }
+        formats.requireFor(fields.size());
+        out.begin(ServerMessage.ROW_DESCRIPTION).int16(fields.size());
+        for (int i = 0; i < fields.size(); i++) {
+            ResultField field = fields.get(i);
+            out.text(field.label())
+                    .int32(0)
+                    .int16(0)
+                    .int32(field.type().oid())
+                    .int16(field.type().length())
+                    .int32(field.modifier())
+                    .int16(formats.isBinary(i) ? 1 : 0);
+        }
+        out.end();
+    }
+}

@@ -1,0 +1,165 @@
+package io.partita.pgwire.query;
+
+import io.partita.jdbc.DirectConnection;
+import io.partita.pgwire.frame.WireError;
+import io.partita.pgwire.setting.ClientSettings;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import java.sql.SQLException;
+import java.util.stream.Stream;
+
+/**
+ * PostgreSQL's transaction blocks. Within a block the connection has no auto-commit, so the block goes on after a definition has
+ * committed its earlier writes.
+ */
+final class TransactionBlock {
+    private final DirectConnection connection;
+    private final ClientSettings settings;
+    private final Activity activity;
+    private final NamedObjects objects;
+    private State state = State.NONE;
+    private boolean hasDefined;
+
+    private enum State {
+        NONE,
+        /** The statements of one Query, or those before a Sync. */
+        IMPLICIT,
+        EXPLICIT
+    }
+
+    TransactionBlock(DirectConnection connection, ClientSettings settings, Activity activity, NamedObjects objects) {
+        this.connection = connection;
+        this.settings = settings;
+        this.activity = activity;
+        this.objects = objects;
+    }
+
+    /** The letter of ReadyForQuery. */
+    char status() {
+        return state != State.EXPLICIT ? 'I' : connection.isAborted() ? 'E' : 'T';
+    }
+
+    boolean isOpen() {
+        return state != State.NONE;
+    }
+
+    boolean isExplicit() {
+        return state == State.EXPLICIT;
+    }
+
+    /** Whether a definition has ended the atomicity of the block. */
+    boolean hasDefined() {
+        return hasDefined;
+    }
+
+    void noteDefinition() {
+        hasDefined = isOpen();
+    }
+
+    /** Commits the writes so far, and lets statements commit by themselves until {@link #resume}. A large COPY after TRUNCATE or CREATE TABLE needs that. */
+    void suspend() throws SQLException {
+        connection.jdbc().setAutoCommit(true);
+        activity.warn(
+                Execution.Warning.COMMITTED_FIRST,
+                "a definition has committed part of this transaction, and this large COPY commits too; ROLLBACK will not undo it");
+    }
+
+    void resume() throws SQLException {
+        connection.jdbc().setAutoCommit(!isOpen());
+    }
+
+    /** Opens an implicit block, unless the statement can commit by itself, which is cheaper. */
+    void beforeStatement(boolean isLast) throws SQLException {
+        if (state == State.NONE && (!isLast || settings.isReadOnlyByDefault() || settings.isSerializableByDefault())) {
+            open();
+        }
+    }
+
+    private void open() throws SQLException {
+        connection.jdbc().setAutoCommit(false);
+        state = State.IMPLICIT;
+        if (settings.isReadOnlyByDefault() || settings.isSerializableByDefault()) {
+            connection.setTransaction(new Plan.Transacting(
+                    settings.isReadOnlyByDefault()
+                            ? Plan.TransactionStep.SET_READ_ONLY
+                            : Plan.TransactionStep.SET_ISOLATION,
+                    null,
+                    settings.isSerializableByDefault() ? Isolation.SERIALIZABLE : null));
+        }
+    }
+
+    /** Executes BEGIN, COMMIT or ROLLBACK, and returns false for any other step. */
+    boolean execute(Plan.Transacting control, String text) throws SQLException {
+        switch (control.step()) {
+            case BEGIN, BEGIN_READ_ONLY -> begin(control, text);
+            case COMMIT, ROLLBACK -> {
+                if (!isExplicit()) {
+                    activity.warn(WireError.NO_TRANSACTION.state(), "there is no transaction in progress");
+                }
+                end(control.step() == Plan.TransactionStep.COMMIT);
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void begin(Plan.Transacting begin, String text) throws SQLException {
+        connection.requireNotAborted();
+        if (isExplicit()) {
+            activity.warn(WireError.IN_TRANSACTION.state(), "there is already a transaction in progress");
+        } else if (!isOpen()) {
+            open();
+        }
+        state = State.EXPLICIT;
+        Plan.TransactionStep step = Plan.TransactionStep.SET_ISOLATION;
+        if (begin.step() == Plan.TransactionStep.BEGIN_READ_ONLY) {
+            step = Plan.TransactionStep.SET_READ_ONLY;
+        } else if (settings.isReadOnlyByDefault()
+                && Stream.generate(new QueryText(text)::nextWord)
+                        .takeWhile(word -> !word.isEmpty())
+                        .anyMatch("WRITE"::equals)) {
+            // The plan does not tell BEGIN READ WRITE from BEGIN.
+            step = Plan.TransactionStep.SET_READ_WRITE;
+        }
+        if (step != Plan.TransactionStep.SET_ISOLATION || begin.isolation() != null) {
+            connection.setTransaction(new Plan.Transacting(step, null, begin.isolation()));
+        }
+    }
+
+    /** Commits an implicit block, at the end of a Query or at a Sync. */
+    void finishRequest() throws SQLException {
+        if (!isExplicit()) {
+            end(true);
+        }
+    }
+
+    void fail(SQLException failure) throws SQLException {
+        if (isExplicit()) {
+            connection.abort(failure);
+        } else {
+            end(false);
+        }
+    }
+
+    private void end(boolean wantsCommit) throws SQLException {
+        boolean commits = wantsCommit && !connection.isAborted();
+        boolean wasOpen = isOpen();
+        state = State.NONE;
+        hasDefined = false;
+        try {
+            objects.endTransaction(commits);
+            if (wasOpen && commits) {
+                connection.jdbc().commit();
+            }
+        } finally {
+            if (wasOpen) {
+                connection.jdbc().rollback();
+                connection.jdbc().setAutoCommit(true);
+            }
+            settings.endTransaction();
+        }
+    }
+}

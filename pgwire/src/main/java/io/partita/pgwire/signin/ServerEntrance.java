@@ -1,0 +1,65 @@
+package io.partita.pgwire.signin;
+
+import io.partita.engine.api.endpoint.Secret;
+import io.partita.engine.api.session.SessionHost;
+import io.partita.engine.api.session.SessionService;
+import io.partita.jdbc.DirectConnection;
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.jdbc.open.ConnectionSettings;
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.pgwire.frame.ClientSocket;
+import io.partita.pgwire.frame.WireError;
+import io.partita.session.service.Sessions;
+import io.partita.session.service.UserWorkspace;
+import io.partita.session.service.WatchedSession;
+import java.sql.SQLException;
+import java.util.Map;
+import java.util.Objects;
+
+/** The entrance of a server or node. A client proves its access key by SCRAM, and gets the workspace that the driver's sessions of that key have. */
+public final class ServerEntrance implements Entrance {
+    private final SessionHost host;
+    private final ConnectionSettings settings;
+    private final Scram scram = new Scram();
+
+    /** @param settings as {@link #settings} gives them */
+    public ServerEntrance(SessionHost host, ConnectionSettings settings) {
+        this.host = host;
+        this.settings = settings;
+    }
+
+    /** Checks the operator's properties for all sessions. */
+    public static ConnectionSettings settings(Map<String, String> properties) throws SQLException {
+        for (String name : properties.keySet()) {
+            ConnectionProperty property = ConnectionProperty.named(name);
+            if (property.reachesStore() && property != ConnectionProperty.TABLE_PREFIX) {
+                throw WireError.BAD_SETTING.of(
+                        name + " says how a driver reaches a database, and does not apply within a server");
+            }
+        }
+        return ConnectionUrl.parse(ConnectionUrl.PREFIX + "mem:", Entrance.inDialect("", properties))
+                .settings();
+    }
+
+    @Override
+    public Sessions sessions() {
+        return (Sessions) host.service();
+    }
+
+    @Override
+    public SignedIn signIn(ClientSocket socket, String name, WatchedSession session) throws SQLException {
+        SessionHost.KeyHolder holder = host.find(name, socket.peer());
+        Secret password = holder == null ? null : holder.password();
+        boolean isProved = (holder != null && password == null) || scram.verify(socket, name, password);
+        if (!isProved || holder == null || !holder.user().isValid()) {
+            throw Passwords.wrong();
+        }
+        SessionService.User user = holder.user();
+        UserWorkspace workspace = sessions().admit(session, user, settings.text(ConnectionProperty.TABLE_PREFIX));
+        if (workspace == null) {
+            throw Entrance.full();
+        }
+        return new SignedIn(
+                DirectConnection.to(workspace, settings), Objects.requireNonNullElse(user.name(), name), user::isValid);
+    }
+}

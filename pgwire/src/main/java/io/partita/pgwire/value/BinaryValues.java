@@ -1,0 +1,164 @@
+package io.partita.pgwire.value;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.value.ScalarReading;
+import io.partita.pgwire.frame.ClientMessage;
+import io.partita.planner.model.expression.StoredTimeText;
+import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.type.PostgresqlType;
+import java.math.BigDecimal;
+import java.nio.ByteBuffer;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.Temporal;
+import java.util.UUID;
+
+/** Converts between the text of a scalar and its binary format. Values that do not fit cause the JDK's unchecked exceptions. */
+final class BinaryValues {
+    private static final LocalDateTime EPOCH = LocalDateTime.of(2000, 1, 1, 0, 0);
+    private static final byte JSONB_VERSION = 1;
+    private static final int MICRO_DIGITS = 6;
+    private static final int NEGATIVE = 0x4000;
+
+    /** A numeric has digits to the base 10,000. */
+    private static final int GROUP = 4;
+
+    /** Far more than a stored number has. */
+    private static final int MOST_GROUPS = 250;
+
+    private BinaryValues() {}
+
+    static byte[] write(String text, PostgresqlType type) {
+        ByteBuffer fixed = ByteBuffer.allocate(Math.max(0, type.length()));
+        ByteBuffer bytes = switch (type) {
+            case BOOL -> fixed.put((byte) (text.equals("t") ? 1 : 0));
+            case INT2 -> fixed.putShort(Short.parseShort(text));
+            case INT4 -> fixed.putInt(Integer.parseInt(text));
+            case OID -> fixed.putInt(Integer.parseUnsignedInt(text));
+            case INT8 -> fixed.putLong(Long.parseLong(text));
+            case FLOAT4 -> fixed.putFloat(Float.parseFloat(text));
+            case FLOAT8 -> fixed.putDouble(Double.parseDouble(text));
+            case NUMERIC -> numeric(new BigDecimal(text));
+            case UUID ->
+                fixed.putLong(UUID.fromString(text).getMostSignificantBits())
+                        .putLong(UUID.fromString(text).getLeastSignificantBits());
+            case DATE -> fixed.putInt((int) ChronoUnit.DAYS.between(EPOCH.toLocalDate(), StoredTimeText.parse(text)));
+            case TIME -> fixed.putLong(StoredTimeText.parse(text).getLong(ChronoField.MICRO_OF_DAY));
+            case TIMESTAMP, TIMESTAMPTZ -> fixed.putLong(micros(StoredTimeText.parse(text)));
+            case INTERVAL -> interval(Interval.of(AttributeValue.of(text)), fixed);
+            case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
+            default -> ByteBuffer.wrap(text.getBytes(UTF_8));
+        };
+        return bytes.array();
+    }
+
+    static String read(byte[] value, PostgresqlType type) throws SQLException {
+        ByteBuffer bytes = ByteBuffer.wrap(value);
+        String text = switch (type) {
+            case BOOL -> String.valueOf(bytes.get() != 0);
+            case INT2 -> String.valueOf(bytes.getShort());
+            case INT4 -> String.valueOf(bytes.getInt());
+            case OID -> Integer.toUnsignedString(bytes.getInt());
+            case INT8 -> String.valueOf(bytes.getLong());
+            case FLOAT4 -> String.valueOf(bytes.getFloat());
+            case FLOAT8 -> String.valueOf(bytes.getDouble());
+            case NUMERIC -> numeric(bytes).toString();
+            case UUID -> new UUID(bytes.getLong(), bytes.getLong()).toString();
+            case DATE -> StoredTimeText.of(EPOCH.toLocalDate().plusDays(bytes.getInt()));
+            case TIME -> StoredTimeText.of(LocalTime.MIN.with(ChronoField.MICRO_OF_DAY, bytes.getLong()));
+            case TIMESTAMP -> StoredTimeText.of(EPOCH.plus(bytes.getLong(), ChronoUnit.MICROS));
+            case TIMESTAMPTZ ->
+                StoredTimeText.of(EPOCH.plus(bytes.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC));
+            case INTERVAL -> interval(bytes);
+            default -> {
+                require(type != PostgresqlType.JSONB || bytes.get() == JSONB_VERSION);
+                yield ClientMessage.decode(take(bytes, bytes.remaining()));
+            }
+        };
+        require(!bytes.hasRemaining());
+        return text;
+    }
+
+    private static long micros(Temporal time) {
+        return ChronoUnit.MICROS.between(
+                EPOCH,
+                time instanceof OffsetDateTime moment
+                        ? moment.withOffsetSameInstant(ZoneOffset.UTC)
+                        : time instanceof LocalDate day ? day.atStartOfDay() : time);
+    }
+
+    private static ByteBuffer interval(Interval interval, ByteBuffer bytes) {
+        return bytes.putLong(interval.seconds()
+                        .movePointRight(MICRO_DIGITS)
+                        .toBigInteger()
+                        .longValueExact())
+                .putInt(interval.days().intValueExact())
+                .putInt(interval.months().intValueExact());
+    }
+
+    private static String interval(ByteBuffer bytes) {
+        BigDecimal seconds = BigDecimal.valueOf(bytes.getLong(), MICRO_DIGITS);
+        BigDecimal days = BigDecimal.valueOf(bytes.getInt());
+        return ScalarReading.text(new Interval(BigDecimal.valueOf(bytes.getInt()), days, seconds).value());
+    }
+
+    /** The count of groups, the power of the first, the sign, the scale, and the groups: 12345.6 is 3, 1, 0, 1 and 1, 2345, 6000. */
+    private static ByteBuffer numeric(BigDecimal number) {
+        int fractionGroups = (number.scale() + GROUP - 1) / GROUP;
+        String digits = number.signum() == 0
+                ? ""
+                : number.abs().movePointRight(fractionGroups * GROUP).toPlainString();
+        String padded = "0".repeat(Math.floorMod(-digits.length(), GROUP)) + digits;
+        int groups = padded.length() / GROUP;
+        int weight = groups == 0 ? 0 : groups - fractionGroups - 1;
+        while (padded.startsWith("0000", (groups - 1) * GROUP)) {
+            groups--;
+        }
+        ByteBuffer bytes = ByteBuffer.allocate((4 + groups) * Short.BYTES)
+                .putShort((short) groups)
+                .putShort((short) weight)
+                .putShort((short) (number.signum() < 0 ? NEGATIVE : 0))
+                .putShort((short) number.scale());
+        for (int at = 0; bytes.hasRemaining(); at += GROUP) {
+            bytes.putShort(Short.parseShort(padded.substring(at, at + GROUP)));
+        }
+        return bytes;
+    }
+
+    private static BigDecimal numeric(ByteBuffer bytes) {
+        int groups = bytes.getChar();
+        int weight = bytes.getShort();
+        int sign = bytes.getChar();
+        // A stored number keeps no scale.
+        bytes.getShort();
+        require(groups <= MOST_GROUPS && (sign == 0 || sign == NEGATIVE));
+        BigDecimal number = BigDecimal.ZERO;
+        for (int i = 0; i < groups; i++) {
+            BigDecimal group = BigDecimal.valueOf(bytes.getChar());
+            require(group.precision() <= GROUP);
+            number = number.movePointRight(GROUP).add(group);
+        }
+        return (sign == 0 ? number : number.negate()).scaleByPowerOfTen((weight + 1 - groups) * GROUP);
+    }
+
+    static byte[] take(ByteBuffer bytes, int length) {
+        require(length >= 0 && length <= bytes.remaining());
+        byte[] taken = new byte[length];
+        bytes.get(taken);
+        return taken;
+    }
+
+    static void require(boolean isWellFormed) {
+        if (!isWellFormed) {
+            throw new IllegalArgumentException("the value does not fit the binary format");
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.partita.pgwire.value;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.error.SqlErrors;
+import io.partita.pgwire.frame.ClientMessage;
+import io.partita.pgwire.frame.WireError;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.PostgresqlType;
+import io.partita.planner.model.type.SqlType;
+import java.nio.BufferUnderflowException;
+import java.sql.SQLException;
+import java.time.DateTimeException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the values of parameters, with the conversions of CAST. */
+public record ParameterValues(Arguments session) {
+    /** PostgreSQL's driver adds an offset to dates and local times, and the server ignores it. */
+    private static final Pattern LOCAL_WITH_OFFSET =
+            Pattern.compile("([\\d-]{10} |[\\dT -]{0,11}\\d\\d:[\\d:.]{2,15} ?)(?:Z|[+-][\\d:]{2,8})");
+
+    /** The time to read a number grows with the square of its digits. */
+    private static final int LONGEST_NUMBER = 2_000;
+
+    public AttributeValue read(byte[] bytes, WireType type, boolean isBinary) throws SQLException {
+        try {
+            if (isBinary) {
+                return type.isArray()
+                        ? BinaryArrays.read(bytes, type, element -> binary(element, type))
+                        : binary(bytes, type);
+            }
+            String text = ClientMessage.decode(bytes);
+            return type.isArray() ? elements(ArrayText.parse(text), type) : scalar(text, type);
+        } catch (BufferUnderflowException | IllegalArgumentException | DateTimeException malformed) {
+            throw (isBinary ? WireError.BAD_BINARY : WireError.BAD_TEXT)
+                    .of("the bytes are no value of the type " + type.name(), malformed);
+        } catch (QueryException unfit) {
+            throw unfit.code() == QueryErrorCode.INVALID_VALUE
+                    ? WireError.BAD_TEXT.of(unfit.getMessage(), unfit)
+                    : SqlErrors.of(unfit);
+        }
+    }
+
+    private AttributeValue binary(byte[] bytes, WireType type) throws SQLException {
+        return type.base() == PostgresqlType.BYTEA
+                ? AttributeValue.of(bytes)
+                : scalar(BinaryValues.read(bytes, type.base()), type);
+    }
+
+    private AttributeValue elements(AttributeValue value, WireType type) {
+        if (value instanceof AttributeValue.ListValue list) {
+            return AttributeValue.of(list.elements().stream()
+                    .map(element -> elements(element, type))
+                    .toList());
+        }
+        return value instanceof AttributeValue.StringValue text ? scalar(text.value(), type) : value;
+    }
+
+    private AttributeValue scalar(String text, WireType type) {
+        SqlType target = type.sqlType();
+        return switch (target) {
+            // The statement reads JSON from its text, as it does for a parameter of JDBC.
+            case STRING, JSON -> AttributeValue.of(text);
+            case BINARY -> TypedText.BYTEA.read(text);
+            case DATE, TIME, LOCAL_TIMESTAMP -> {
+                Matcher local = LOCAL_WITH_OFFSET.matcher(text);
+                yield convert(local.matches() ? local.group(1).strip() : text, target);
+            }
+            case INTEGER, BIGINT, NUMBER, DOUBLE -> {
+                if (text.length() > LONGEST_NUMBER) {
+                    throw new QueryException(QueryErrorCode.NUMBER_OUT_OF_RANGE, "the number has too many digits");
+                }
+                // Rounding a fraction here would let it match a whole number. A column checks its own range.
+                yield convert(text, SqlType.NUMBER);
+            }
+            default -> convert(text, target);
+        };
+    }
+
+    private AttributeValue convert(String text, SqlType type) {
+        return Conversions.convert(AttributeValue.of(text), type, session);
+    }
+}

@@ -1,0 +1,93 @@
+package io.partita.shell.server;
+
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.http.Certificates;
+import io.partita.jdbc.open.ConnectionSettings;
+import io.partita.pgwire.ListenerLimits;
+import io.partita.pgwire.PostgresqlListener;
+import io.partita.pgwire.setting.CostRules;
+import io.partita.pgwire.signin.ServerEntrance;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.sql.SQLException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The port of a server or node for PostgreSQL's clients. */
+final class PostgresqlOptions {
+    static final String LOOSENING = "Let sessions loosen the scan policy and the budgets, by SET or by hints.";
+
+    @Option(
+            names = "--pg-port",
+            paramLabel = "PORT",
+            description = "A port for PostgreSQL's clients, such as 5432; 0 takes any free port. Default: none.")
+    private @Nullable Integer port;
+
+    @Option(
+            names = "--pg-property",
+            paramLabel = "NAME=VALUE",
+            description =
+                    "A property of their sessions, such as scanPolicy=allow, maxReadUnits=50000 or readOnly=true.")
+    private Map<String, String> properties = new LinkedHashMap<>();
+
+    @Option(names = "--pg-allow-loosening", description = LOOSENING)
+    private boolean allowsLoosening;
+
+    @Option(
+            names = "--pg-read-units-per-hour",
+            paramLabel = "N",
+            description = "The read units of all these sessions together. Default: no bound.")
+    private long unitsPerHour;
+
+    private ConnectionSettings settings = ConnectionSettings.DEFAULT;
+
+    /** Reads the options, and returns what is wrong with them, or null. */
+    @Nullable
+    String check(int maxSessions) {
+        if (port == null) {
+            return properties.isEmpty() && !allowsLoosening && unitsPerHour == 0
+                    ? null
+                    : "the other options that begin with --pg- need --pg-port";
+        } else if (port < 0 || port > 65_535) {
+            return "--pg-port must be from 0 to 65535";
+        } else if (maxSessions == 0) {
+            return "--pg-port needs sessions; raise --max-sessions";
+        } else if (unitsPerHour < 0) {
+            return "--pg-read-units-per-hour takes a number from 0";
+        }
+        try {
+            settings = ServerEntrance.settings(properties);
+            return null;
+        } catch (SQLException wrong) {
+            return "--pg-property: " + wrong.getMessage();
+        }
+    }
+
+    /** Opens the port beside that of a server. Returns null if none was asked for. */
+    @Nullable
+    PostgresqlListener open(PartitaServer server, ServerOptions options) throws IOException {
+        Certificates certificates = options.certificates();
+        return port == null
+                ? null
+                : PostgresqlListener.open(
+                        new InetSocketAddress(options.address().getAddress(), port),
+                        new PostgresqlListener.Options(
+                                new ServerEntrance(Objects.requireNonNull(server.sessions()), settings),
+                                new CostRules(allowsLoosening, unitsPerHour, "--pg-", System::nanoTime),
+                                certificates == null ? null : certificates::secure,
+                                ListenerLimits.DEFAULT));
+    }
+
+    /** The line that tells how to connect. */
+    static String greeting(PostgresqlListener listener, boolean asksForKeys) {
+        InetAddress host = listener.address().getAddress();
+        return "PostgreSQL: psql -h " + (host.isAnyLocalAddress() ? "localhost" : host.getHostAddress()) + " -p "
+                + listener.address().getPort()
+                + (asksForKeys ? " -U ACCESS_KEY_ID partita (the password is the secret of the key)" : " partita");
+    }
+}
