@@ -21,6 +21,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
  * @param orderedKeys whether new tables and global indexes may have ordered keys
+ * @param besideItems whether the caller is a session of a single server, which has all items in its process
  */
 public record Capabilities(
         String endpoint,
@@ -35,7 +36,8 @@ public record Capabilities(
         Snapshot.Support snapshots,
         boolean reductions,
         boolean spacesExpiryChanges,
-        boolean orderedKeys) {
+        boolean orderedKeys,
+        boolean besideItems) {
     /** The capabilities of an endpoint that changes a time to live at any time. */
     public Capabilities(
             String endpoint,
@@ -61,6 +63,7 @@ public record Capabilities(
                 consistentIndexes,
                 snapshots,
                 reductions,
+                false,
                 false,
                 false);
     }
@@ -104,7 +107,8 @@ public record Capabilities(
                 support,
                 reduces,
                 spacesExpiryChanges,
-                orderedKeys);
+                orderedKeys,
+                besideItems);
     }
 
     public Capabilities withSpacedExpiryChanges(boolean areSpaced) {
@@ -121,7 +125,8 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 areSpaced,
-                orderedKeys);
+                orderedKeys,
+                besideItems);
     }
 
     public Capabilities withOrderedKeys(boolean areOffered) {
@@ -138,7 +143,27 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 spacesExpiryChanges,
-                areOffered);
+                areOffered,
+                besideItems);
+    }
+
+    /** The same for a session of a single server. */
+    public Capabilities inSingleServer() {
+        return new Capabilities(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                spacesExpiryChanges,
+                orderedKeys,
+                true);
     }
 
     /** The same for a store that begins no request without waiting. A query layer then expects clients in other processes. */
@@ -156,12 +181,18 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 spacesExpiryChanges,
-                orderedKeys);
+                orderedKeys,
+                besideItems);
     }
 
     /** Whether the store keeps the rules of tables for all clients. The gate needs the same feature level as ordered keys. */
     public boolean hasGate() {
         return orderedKeys;
+    }
+
+    /** Whether a commit crosses a network. Only then is it ever repeated, and needs a token to happen once. */
+    public boolean mayLoseAnswers() {
+        return !isEmbedded() && !besideItems;
     }
 
     /** Whether all items are in this process, so that no answer gets lost. */

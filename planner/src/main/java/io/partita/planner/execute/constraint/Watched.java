@@ -1,5 +1,7 @@
 package io.partita.planner.execute.constraint;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.planner.model.catalog.MixedTimes;
@@ -21,6 +23,10 @@ import java.util.stream.Stream;
 
 /** The columns of a table on which its constraints and hidden attributes depend. */
 final class Watched {
+    /** Each execution of a write asks, and the answer follows from its plan. Plans are compared by identity. */
+    private static final Cache<WritePlan, Boolean> KEEPS_RULES =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
     private Watched() {}
 
     /** The sets of columns that each count together. */
@@ -90,9 +96,13 @@ final class Watched {
 
     /** Whether it needs them for more than the other spellings of its keys. */
     static boolean keepsRules(WritePlan write) {
+        return KEEPS_RULES.get(write, Watched::touchesRules);
+    }
+
+    private static boolean touchesRules(WritePlan write) {
         SqlTable table = write.table();
         if (write instanceof WritePlan.Steps steps) {
-            return steps.steps().stream().anyMatch(Watched::keepsRules);
+            return steps.steps().stream().anyMatch(Watched::touchesRules);
         }
         Set<String> assigned = write.assigned();
         boolean isAssigned = movesRows(write)

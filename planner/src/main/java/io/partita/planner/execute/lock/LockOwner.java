@@ -306,8 +306,10 @@ public final class LockOwner {
     }
 
     private void release(Map<String, Boolean> locks) {
-        table.writeQuietly(releases(locks));
-        deleteFree(locks);
+        if (!locks.isEmpty()) {
+            table.writeQuietly(releases(locks));
+            deleteFree(locks);
+        }
     }
 
     private List<WriteRequest> releases(Map<String, Boolean> locks) {
@@ -327,14 +329,16 @@ public final class LockOwner {
     /** Stops the renewals, and returns the writes with which a commit ends the locks. They fail if a lock is lost. */
     public synchronized List<WriteRequest> endInCommit() {
         isRenewed = false;
-        return releases(checkedLocks());
+        return checked.isEmpty() ? List.of() : releases(checkedLocks());
     }
 
     /** The commit has made the writes of {@link #endInCommit}. */
     public synchronized void committed() {
-        deleteFree(checkedLocks());
-        held.keySet().removeAll(checked);
-        checked.clear();
+        if (!checked.isEmpty()) {
+            deleteFree(checkedLocks());
+            held.keySet().removeAll(checked);
+            checked.clear();
+        }
     }
 
     /** Ends all locks that it still holds, and takes no more. */

@@ -75,8 +75,10 @@ public final class TransactionLocks implements AutoCloseable {
             return List.of();
         }
         Set<Lock> wanted = new LinkedHashSet<>();
+        String announced = null;
         for (Lock row : rows) {
-            if (!row.mode().isWeak() && !SystemTable.isCompanion(row.table())) {
+            if (!row.mode().isWeak() && !row.table().equals(announced) && !SystemTable.isCompanion(row.table())) {
+                announced = row.table();
                 wanted.add(new Lock(row.table(), null, LockMode.ROW_EXCLUSIVE));
             }
             wanted.add(row);
@@ -257,6 +259,9 @@ public final class TransactionLocks implements AutoCloseable {
         synchronized (this) {
             List<Lock> later = order.subList(Math.min(mark, order.size()), order.size());
             ended = later.stream().filter(which).toList();
+            if (ended.isEmpty()) {
+                return;
+            }
             ended.forEach(undoable::remove);
             ended.forEach(ofTables::remove);
             later.removeIf(lock -> !undoable.contains(lock));

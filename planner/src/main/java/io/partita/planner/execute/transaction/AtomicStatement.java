@@ -261,9 +261,9 @@ public final class AtomicStatement {
         }
         execution.checkRunning();
         // A token is one more write, and only a request that crosses a network is ever repeated.
-        RequestToken token = capabilities.isEmbedded()
-                ? null
-                : new RequestToken(transactions.tokens().get());
+        RequestToken token = capabilities.mayLoseAnswers()
+                ? new RequestToken(transactions.tokens().get())
+                : null;
         try {
             execution.addCapacity(execution.apply(() -> writes.size() == 1
                     ? store.write(writes.get(0)).consumed()

@@ -91,19 +91,23 @@ public final class Commit {
      *     transaction may succeed when it is run again, DUPLICATE_KEY, or what keeps the store from doing it
      */
     public Consumed send(ItemStore store, BooleanSupplier pause) {
-        return send(store, isRepeatable, pause);
+        return send(store, isRepeatable ? request : null, pause);
     }
 
-    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction. It resolves any other itself. */
+    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction, and a commit within this process no token. It resolves any other itself. */
     Consumed sendCheaply(ItemStore store, BooleanSupplier pause) {
         boolean isOneWrite = request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
+        if (isOneWrite || !store.capabilities().mayLoseAnswers()) {
+            return send(
+                    store,
+                    isOneWrite ? null : new TransactWriteRequest(request.writes(), null, request.reads()),
+                    pause);
+        }
         try {
-            return send(store, !isOneWrite, pause);
+            return send(store, request, pause);
         } catch (QueryException failure) {
             // Most often the answer was lost, and not the request: then the store knows the token.
-            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN
-                    && !isOneWrite
-                    && resolve(store) == Resolution.COMMITTED) {
+            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN && resolve(store) == Resolution.COMMITTED) {
                 return Consumed.NOTHING;
             }
             throw failure;
@@ -111,10 +115,10 @@ public final class Commit {
     }
 
     /** Two commits that require the same parent lock it in turn, as does the holder of its row lock. The one that finds it locked has written nothing, and comes again. */
-    private Consumed commit(ItemStore store, BooleanSupplier pause) {
+    private Consumed commit(ItemStore store, TransactWriteRequest sent, BooleanSupplier pause) {
         while (true) {
             try {
-                return store.commit(request);
+                return store.commit(sent);
             } catch (StoreException failure) {
                 if ((!hasRequirements && locks == null)
                         || !CommitFailures.isOnlyLocked(failure)
@@ -125,14 +129,15 @@ public final class Commit {
         }
     }
 
-    private Consumed send(ItemStore store, boolean asTransaction, BooleanSupplier pause) {
+    /** @param transaction null to send the only write by itself */
+    private Consumed send(ItemStore store, @Nullable TransactWriteRequest transaction, BooleanSupplier pause) {
         try {
             if (validation != null) {
                 validation.validate(store);
                 return Consumed.NOTHING;
             }
-            Consumed consumed = asTransaction
-                    ? commit(store, pause)
+            Consumed consumed = transaction != null
+                    ? commit(store, transaction, pause)
                     : store.write(request.writes().get(0)).consumed();
             if (locks != null) {
                 locks.items().committed();

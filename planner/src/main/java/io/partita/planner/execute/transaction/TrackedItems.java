@@ -3,8 +3,8 @@ package io.partita.planner.execute.transaction;
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +21,6 @@ import org.pcollections.TreePMap;
  * @param replacedBytes the same for all their earlier versions, which only savepoints keep
  */
 record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long heapBytes, long replacedBytes) {
-    private static final Comparator<@Nullable AttributeValue> VALUES =
-            Comparator.nullsFirst(Comparator.comparing(AttributeValue::type).thenComparing(TrackedItems::compare));
 
     static final TrackedItems NONE = new TrackedItems(TreePMap.empty(TrackedItems::compare), 0, 0, 0, 0);
 
@@ -48,22 +46,30 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
     record Entry(TrackedItem item, int number) {}
 
     private static int compare(Place left, Place right) {
-        int order = left.table().compareTo(right.table());
-        order = order != 0 ? order : left.attribute().compareTo(right.attribute());
-        order = order != 0 ? order : VALUES.compare(left.collection(), right.collection());
+        int order = compareNames(left.table(), right.table());
+        order = order != 0 ? order : compareNames(left.attribute(), right.attribute());
+        order = order != 0 ? order : compareValues(left.collection(), right.collection());
         if (order != 0 || left.key() == null || right.key() == null) {
             return order != 0 ? order : Boolean.compare(left.key() != null, right.key() != null);
         }
         order = left.attribute().isEmpty()
                 ? 0
-                : VALUES.compare(left.key().partition(), right.key().partition());
-        return order != 0
-                ? order
-                : VALUES.compare(left.key().sort(), right.key().sort());
+                : compareValues(left.key().partition(), right.key().partition());
+        return order != 0 ? order : compareValues(left.key().sort(), right.key().sort());
+    }
+
+    /** Most names that meet are the same object, which equality sees at once. */
+    private static int compareNames(String left, String right) {
+        return left.equals(right) ? 0 : left.compareTo(right);
     }
 
     /** Values of a type that no key has come only from reads that the store refuses. */
-    private static int compare(AttributeValue left, AttributeValue right) {
+    private static int compareValues(@Nullable AttributeValue left, @Nullable AttributeValue right) {
+        if (left == null || right == null) {
+            return Boolean.compare(left != null, right != null);
+        } else if (left.type() != right.type()) {
+            return left.type().compareTo(right.type());
+        }
         return switch (left.type()) {
             case S, N, B -> Values.compare(left, right);
             default -> 0;
@@ -122,7 +128,11 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
 
     /** Whether an item of the table is written. */
     boolean writes(String table) {
-        return range(new Place(table, TABLE, null, null)).anyMatch(TrackedItem::isWritten);
+        Place begin = new Place(table, TABLE, null, null);
+        Map.Entry<Place, Entry> first = places.ceilingEntry(begin);
+        return first != null
+                && isWithin(first.getKey(), begin)
+                && (first.getValue().item().isWritten() || range(begin).anyMatch(TrackedItem::isWritten));
     }
 
     /**
@@ -149,6 +159,6 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
     private static boolean isWithin(Place place, Place first) {
         return place.table().equals(first.table())
                 && place.attribute().equals(first.attribute())
-                && (first.collection() == null || VALUES.compare(place.collection(), first.collection()) == 0);
+                && (first.collection() == null || compareValues(place.collection(), first.collection()) == 0);
     }
 }

@@ -65,7 +65,7 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
 
     /** The condition of an only write was checked with the write. */
     private void checkCondition(TrackedItem item) {
-        Condition condition = item.onlyWrite() != null
+        Condition condition = item.onlyWrite() != null || isNew(item)
                 ? null
                 : MergedWrite.of(tables.used(item.id().table()), item).options().condition();
         if (condition == null) {
@@ -79,6 +79,11 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
                             + " to check them when it commits",
                     "read and change fewer of them, or commit in between");
         }
+    }
+
+    /** Its condition is only that it is still absent. */
+    private static boolean isNew(TrackedItem item) {
+        return item.before() == null && item.required() == null;
     }
 
     private String text(TrackedItem item) {

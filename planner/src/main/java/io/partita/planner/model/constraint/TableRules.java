@@ -4,6 +4,8 @@ import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.ConstraintClause;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,7 +85,13 @@ public record TableRules(
     }
 
     public <T extends TableConstraint> List<T> all(Class<T> kind) {
-        return constraints.stream().filter(kind::isInstance).map(kind::cast).toList();
+        List<T> found = new ArrayList<>(0);
+        for (TableConstraint constraint : constraints) {
+            if (kind.isInstance(constraint)) {
+                found.add(kind.cast(constraint));
+            }
+        }
+        return Collections.unmodifiableList(found);
     }
 
     public Optional<TableConstraint> named(String name) {

@@ -17,11 +17,13 @@ public final class Hidden {
 
     /** The attributes of an item without the hidden ones. */
     public static Map<String, AttributeValue> without(Map<String, AttributeValue> attributes) {
-        if (attributes.keySet().stream().noneMatch(Hidden::isName)) {
-            return attributes;
+        for (String name : attributes.keySet()) {
+            if (isName(name)) {
+                Map<String, AttributeValue> visible = new LinkedHashMap<>(attributes);
+                visible.keySet().removeIf(Hidden::isName);
+                return visible;
+            }
         }
-        Map<String, AttributeValue> visible = new LinkedHashMap<>(attributes);
-        visible.keySet().removeIf(Hidden::isName);
-        return visible;
+        return attributes;
     }
 }

@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -88,7 +89,8 @@ public final class PackedBytes {
         int exponent = EXPONENT_BIAS + number.precision() - number.scale();
         put((exponent >> 8) ^ mask);
         put(exponent ^ mask);
-        String digits = number.stripTrailingZeros().unscaledValue().abs().toString();
+        BigInteger unscaled = number.stripTrailingZeros().unscaledValue().abs();
+        String digits = unscaled.bitLength() < Long.SIZE ? Long.toString(unscaled.longValue()) : unscaled.toString();
         for (int i = 0; i < digits.length(); i++) {
             put(digits.charAt(i) ^ mask);
         }

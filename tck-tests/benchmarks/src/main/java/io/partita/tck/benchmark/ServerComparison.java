@@ -15,7 +15,9 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 
@@ -31,6 +33,8 @@ final class ServerComparison {
     private final Settings settings;
     private final Report report;
     private final List<Server> servers;
+    private final Map<Server, Long> loadNanos = new HashMap<>();
+    private long loadedRows;
     private Duration warmUp = FIRST_WARM_UP;
 
     private record Server(String name, Callable<Connection> connecting) {}
@@ -112,12 +116,14 @@ final class ServerComparison {
     }
 
     void load(List<String> definitions, String insertion, int rows, Binding binding) throws Exception {
+        loadedRows += rows;
         for (Server server : servers) {
             try (Connection connection = server.connecting.call();
                     Statement statement = connection.createStatement()) {
                 for (String definition : definitions) {
                     statement.execute(definition);
                 }
+                long begin = System.nanoTime();
                 try (PreparedStatement insert = connection.prepareStatement(insertion)) {
                     for (int row = 0; row < rows; row++) {
                         binding.bind(insert, row);
@@ -127,8 +133,34 @@ final class ServerComparison {
                         }
                     }
                 }
+                loadNanos.merge(server, System.nanoTime() - begin, Long::sum);
                 if (server.equals(servers.get(0))) {
                     statement.execute("VACUUM ANALYZE");
+                }
+            }
+        }
+    }
+
+    /** Prints how long the rows of all loads since the last call have taken. */
+    void reportLoads(String title) {
+        report.heading(title + ": " + loadedRows + " rows in batches of 500");
+        double ofPeer = loadNanos.getOrDefault(servers.get(0), 0L) / 1e9;
+        for (Server server : servers) {
+            double seconds = loadNanos.getOrDefault(server, 0L) / 1e9;
+            report.line(
+                    "  %-26s %8.2f s, %,10.0f rows a second, ratio %.2f",
+                    server.name, seconds, loadedRows / seconds, ofPeer / seconds);
+        }
+        loadNanos.clear();
+        loadedRows = 0;
+    }
+
+    void drop(List<String> tables) throws Exception {
+        for (Server server : servers) {
+            try (Connection connection = server.connecting.call();
+                    Statement statement = connection.createStatement()) {
+                for (String table : tables) {
+                    statement.execute("DROP TABLE " + table);
                 }
             }
         }

@@ -20,6 +20,7 @@ final class Shop implements ServerComparison.Section {
     private static final int BUYERS = SALES / 10;
     private static final int GOODS = 1_000;
     private static final String ADD_SALE = "INSERT INTO sales VALUES (?, ?, ?)";
+    private static final String LOWER_STOCK = "UPDATE goods SET stock = stock - 1 WHERE id = ?";
     private static final String ADD_LINE = "INSERT INTO sale_lines VALUES (?, ?, ?, 1)";
 
     private final Report report;
@@ -35,6 +36,7 @@ final class Shop implements ServerComparison.Section {
     @Override
     public void run(ServerComparison servers) throws Exception {
         load(servers);
+        servers.reportLoads("loading the shop, cold");
         servers.compare(
                 "by key",
                 query("SELECT buyer, placed FROM sales WHERE id = ?", random -> List.of(random.nextInt(SALES))));
@@ -51,9 +53,17 @@ final class Shop implements ServerComparison.Section {
         servers.compare(
                 "the newest twenty",
                 query("SELECT id, buyer FROM sales ORDER BY placed DESC LIMIT 20", random -> List.of()));
+        servers.compare("update by key", write(LOWER_STOCK, random -> List.of(random.nextInt(GOODS))));
+        servers.compare("insert with a foreign key and two indexes", write(ADD_SALE, random -> {
+            int sale = lastSale.incrementAndGet();
+            return List.of(sale, random.nextInt(BUYERS), sale);
+        }));
         servers.compare("a transaction that adds a sale", Selling::new);
         attempts.forEach((product, count) ->
                 report.line("%s: %d of %d transactions failed", product, count.failed.get(), count.all.get()));
+        servers.drop(List.of("sale_lines", "sales", "goods", "buyers"));
+        load(servers);
+        servers.reportLoads("loading the shop, warm");
     }
 
     private static void load(ServerComparison servers) throws Exception {
@@ -105,19 +115,36 @@ final class Shop implements ServerComparison.Section {
     }
 
     private static ServerComparison.Work query(String text, Function<SplittableRandom, List<Object>> parameters) {
+        return repeated(text, parameters, Shop::read);
+    }
+
+    private static ServerComparison.Work write(String text, Function<SplittableRandom, List<Object>> parameters) {
+        return repeated(text, parameters, write -> {
+            if (write.executeUpdate() != 1) {
+                throw new IllegalStateException("no row was written: " + text);
+            }
+        });
+    }
+
+    private interface Use {
+        void of(PreparedStatement bound) throws SQLException;
+    }
+
+    private static ServerComparison.Work repeated(
+            String text, Function<SplittableRandom, List<Object>> parameters, Use use) {
         return (connection, seed) -> {
-            PreparedStatement query = connection.prepareStatement(text);
+            PreparedStatement statement = connection.prepareStatement(text);
             SplittableRandom random = new SplittableRandom(seed);
             return new Workload.Operation() {
                 @Override
                 public long run() throws SQLException {
-                    read(bind(query, parameters.apply(random).toArray()));
+                    use.of(bind(statement, parameters.apply(random).toArray()));
                     return 1;
                 }
 
                 @Override
                 public void close() throws SQLException {
-                    query.close();
+                    statement.close();
                 }
             };
         };
@@ -140,7 +167,7 @@ final class Shop implements ServerComparison.Section {
                     connection.getMetaData().getDatabaseProductName(),
                     product -> new Attempts(new AtomicLong(), new AtomicLong()));
             this.addSale = connection.prepareStatement(ADD_SALE);
-            this.lowerStock = connection.prepareStatement("UPDATE goods SET stock = stock - 1 WHERE id = ?");
+            this.lowerStock = connection.prepareStatement(LOWER_STOCK);
             this.readStock = connection.prepareStatement("SELECT stock FROM goods WHERE id = ?");
             this.addLine = connection.prepareStatement(ADD_LINE);
             connection.setAutoCommit(false);

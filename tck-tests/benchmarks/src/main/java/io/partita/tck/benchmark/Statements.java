@@ -46,6 +46,13 @@ final class Statements {
         for (Workload workload : List.of(Workload.POINT, Workload.QUERY, Workload.INSERT)) {
             report.table(workload.title() + ", 1 thread, again", true, measure(workload, 1));
         }
+        report.heading("the same load again, warm");
+        for (int i = 0; i < contenders.size(); i++) {
+            try (Statement statement = anchors.get(i).createStatement()) {
+                statement.execute("DROP TABLE benchmark");
+            }
+            load(contenders.get(i)).close();
+        }
         for (Connection anchor : anchors) {
             anchor.close();
         }

@@ -67,14 +67,13 @@ public final class ByteWriter {
      *
      * @throws StoreException VALIDATION if it is not well-formed Unicode
      */
+    @SuppressWarnings("deprecation") // The low bytes of ASCII are its UTF-8, and this method copies them at once.
     public void writeString(String text) {
         int utf8Length = ItemSize.utf8Length(text);
         writeVariable(utf8Length);
         reserve(utf8Length);
         if (utf8Length == text.length()) {
-            for (int i = 0; i < utf8Length; i++) {
-                bytes[length + i] = (byte) text.charAt(i);
-            }
+            text.getBytes(0, utf8Length, bytes, length);
             length += utf8Length;
         } else {
             writeUtf8(text);

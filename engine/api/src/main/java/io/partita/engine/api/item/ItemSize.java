@@ -77,8 +77,19 @@ public final class ItemSize {
 
     /** The length of the text in UTF-8 without encoding it. */
     public static int utf8Length(String text) {
+        // The JIT compiler unrolls this loop, which it cannot do with the general one.
+        int chars = text.length();
+        for (int i = 0; i < chars; i++) {
+            if (text.charAt(i) >= 0x80) {
+                return i + utf8Length(text, i);
+            }
+        }
+        return chars;
+    }
+
+    private static int utf8Length(String text, int from) {
         int length = 0;
-        for (int i = 0; i < text.length(); i++) {
+        for (int i = from; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c < 0x80) {
                 length++;

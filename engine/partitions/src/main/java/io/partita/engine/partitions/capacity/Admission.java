@@ -138,6 +138,17 @@ final class Admission {
      * @throws StoreException TRANSACTION_CANCELED; THROTTLED if it is larger than those of the service and than the units at hand
      */
     void admitTogether(List<@Nullable Claim> claims) {
+        if (accounts.throttles()) {
+            checkTogether(claims);
+        }
+        for (Claim claim : claims) {
+            if (claim != null) {
+                claim.reserve();
+            }
+        }
+    }
+
+    private void checkTogether(List<@Nullable Claim> claims) {
         if (claims.size() > TransactWriteRequest.MAX_WRITES) {
             checkCovered(claims);
         }
@@ -147,7 +158,6 @@ final class Admission {
         if (reasons.stream().anyMatch(reason -> reason.failure() != null)) {
             throw StoreException.cancelled(reasons);
         }
-        claims.stream().filter(Objects::nonNull).forEach(Claim::reserve);
     }
 
     /** The debt of such a transaction would otherwise stop all other writes of the table, perhaps for hours. */

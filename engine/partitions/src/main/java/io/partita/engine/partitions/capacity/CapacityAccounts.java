@@ -38,6 +38,10 @@ final class CapacityAccounts {
         }
     }
 
+    boolean throttles() {
+        return context.options().throttles();
+    }
+
     /** For how long this process has been counting. */
     long seconds() {
         return TimeUnit.NANOSECONDS.toSeconds(context.nanoTime().getAsLong() - started);

@@ -17,6 +17,8 @@ import java.time.Duration;
  * @param backlogWait how long a write is held back before it is refused with THROTTLED
  * @param budget the memory that a store on disk may take
  * @param archive without an object store, that of a directory is its folder {@code archive}
+ * @param defersIndexes whether all changes reach global indexes after their commit, as in a cluster. Otherwise only
+ *     those do that meet the filling of an index
  */
 public record EmbeddedOptions(
         int partitionsPerTable,
@@ -25,7 +27,8 @@ public record EmbeddedOptions(
         Duration backlogWait,
         StoreBudget budget,
         ArchiveOptions archive,
-        CapacityOptions capacity) {
+        CapacityOptions capacity,
+        boolean defersIndexes) {
     private static final int MAX_PARTITIONS = 64;
 
     /** 4 partitions, 1 s for reads of global indexes, 10,000 changes of backlog, 1 s for writes held back. */
@@ -36,7 +39,8 @@ public record EmbeddedOptions(
             Duration.ofSeconds(1),
             StoreBudget.DEFAULT,
             ArchiveOptions.DEFAULT,
-            CapacityOptions.OFF);
+            CapacityOptions.OFF,
+            false);
 
     public EmbeddedOptions {
         if (partitionsPerTable < 1 || partitionsPerTable > MAX_PARTITIONS) {
@@ -52,29 +56,58 @@ public record EmbeddedOptions(
     }
 
     public EmbeddedOptions withPartitionsPerTable(int count) {
-        return new EmbeddedOptions(count, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity);
+        return new EmbeddedOptions(
+                count, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, defersIndexes);
     }
 
     public EmbeddedOptions withIndexWait(Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive, capacity);
+        return new EmbeddedOptions(
+                partitionsPerTable, wait, maxIndexBacklog, backlogWait, budget, archive, capacity, defersIndexes);
     }
 
     public EmbeddedOptions withBacklog(int maxChanges, Duration wait) {
-        return new EmbeddedOptions(partitionsPerTable, indexWait, maxChanges, wait, budget, archive, capacity);
+        return new EmbeddedOptions(
+                partitionsPerTable, indexWait, maxChanges, wait, budget, archive, capacity, defersIndexes);
+    }
+
+    public EmbeddedOptions withDeferredIndexes() {
+        return new EmbeddedOptions(
+                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, archive, capacity, true);
     }
 
     public EmbeddedOptions withBudget(StoreBudget newBudget) {
         return new EmbeddedOptions(
-                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, newBudget, archive, capacity);
+                partitionsPerTable,
+                indexWait,
+                maxIndexBacklog,
+                backlogWait,
+                newBudget,
+                archive,
+                capacity,
+                defersIndexes);
     }
 
     public EmbeddedOptions withArchive(ArchiveOptions newArchive) {
         return new EmbeddedOptions(
-                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, newArchive, capacity);
+                partitionsPerTable,
+                indexWait,
+                maxIndexBacklog,
+                backlogWait,
+                budget,
+                newArchive,
+                capacity,
+                defersIndexes);
     }
 
     public EmbeddedOptions withCapacity(CapacityOptions newCapacity) {
         return new EmbeddedOptions(
-                partitionsPerTable, indexWait, maxIndexBacklog, backlogWait, budget, archive, newCapacity);
+                partitionsPerTable,
+                indexWait,
+                maxIndexBacklog,
+                backlogWait,
+                budget,
+                archive,
+                newCapacity,
+                defersIndexes);
     }
 }

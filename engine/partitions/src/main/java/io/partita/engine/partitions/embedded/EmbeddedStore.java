@@ -59,8 +59,8 @@ import org.jspecify.annotations.Nullable;
  * A store in this process: a replication group of one whose replica holds all partitions of all tables.
  *
  * <p>Every read sees all writes that were acknowledged before it began, eventually consistent ones included; they
- * only cost less. A read of a global index waits for that, up to {@link EmbeddedOptions#indexWait}, and reads what
- * is there then.
+ * only cost less. Global indexes are written with their items. If changes still wait for an index, its reader waits up to
+ * {@link EmbeddedOptions#indexWait}, and reads what is there then.
  */
 public final class EmbeddedStore implements CatalogChanges {
     private static final int SET = 0;
@@ -94,7 +94,7 @@ public final class EmbeddedStore implements CatalogChanges {
             ScheduledExecutorService background,
             Executor committer,
             boolean readOnly) {
-        this.replica = Replica.open(ordered, SET);
+        this.replica = options.defersIndexes() ? Replica.open(ordered, SET) : Replica.openAlone(ordered);
         this.ordered = ordered;
         // One process can count its transactions, from a number that differs after a restart.
         this.transactionNumbers = new AtomicLong(replica.appliedIndex());

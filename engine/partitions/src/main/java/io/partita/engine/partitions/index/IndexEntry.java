@@ -4,7 +4,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,16 @@ public record IndexEntry(byte[] storageKey, Item item) {
         }
         byte[] storageKey = index.keyspace().keyOf(item);
         return storageKey == null ? null : new IndexEntry(storageKey, project(index, item));
+    }
+
+    /** Whether the index stores it. An item that is older than the index may have a value that no key can have. */
+    public boolean isAllowedIn(Table table, Index index) {
+        return table.definition().takesAnyIndexKeys() || hasUsualKey(table, index);
+    }
+
+    /** Whether its key is within the limits of every kind of table. */
+    public boolean hasUsualKey(Table table, Index index) {
+        return KeyValidation.isWithinLimits(index.definition().key(), table.key(), item);
     }
 
     private static Item project(Index index, Item item) {

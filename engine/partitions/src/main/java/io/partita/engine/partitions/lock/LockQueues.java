@@ -58,11 +58,13 @@ public final class LockQueues {
     private static final class Place {
         final Owner owner;
         final Lock lock;
+        final List<Place> queue;
 
         /** Wakes the owner; null once it holds the lock. */
         volatile @Nullable CountDownLatch turn = new CountDownLatch(1);
 
-        Place(Owner owner, Lock lock) {
+        Place(Owner owner, Lock lock, List<Place> queue) {
+            this.queue = queue;
             this.owner = owner;
             this.lock = lock;
         }
@@ -117,7 +119,7 @@ public final class LockQueues {
             case TRY, AWAIT, POLL, INSIST -> take(owner, request);
             case CHECK -> check(owner, request.locks());
             case RELEASE -> release(owner, request.locks());
-            case END -> release(owner, List.copyOf(owner.places.keySet()));
+            case END -> end(owner);
             case RENEW -> LockAnswer.of(0, Obstacle.NONE);
             case WAITS -> new LockAnswer(0, Obstacle.NONE, List.of(), waits());
         };
@@ -133,7 +135,7 @@ public final class LockQueues {
             sweptAt = now;
             for (Owner owner : List.copyOf(owners.values())) {
                 if (now - owner.heardAt >= LockRequest.LEASE.toNanos()) {
-                    List.copyOf(owner.places.values()).forEach(this::leave);
+                    end(owner);
                     owners.remove(owner.id);
                 }
             }
@@ -146,7 +148,7 @@ public final class LockQueues {
             Place place = owner.places.containsKey(lock) ? owner.places.get(lock) : join(owner, lock);
             if (place == null) {
                 return LockAnswer.of(held, Obstacle.FULL);
-            } else if (!place.isHeld() && !admits(queues.get(Target.of(lock)), place, request.step() == Step.INSIST)) {
+            } else if (!place.isHeld() && !admits(place.queue, place, request.step() == Step.INSIST)) {
                 if (request.step().queues()) {
                     owner.awaited = place;
                 } else {
@@ -184,9 +186,9 @@ public final class LockQueues {
         }
         bytes += size;
         owner.bytes += size;
-        Place place = new Place(owner, lock);
+        Place place = new Place(owner, lock, queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)));
         owner.places.put(lock, place);
-        queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)).add(place);
+        place.queue.add(place);
         return place;
     }
 
@@ -199,11 +201,10 @@ public final class LockQueues {
         if (owner.awaited == place) {
             owner.awaited = null;
         }
-        Target target = Target.of(place.lock);
-        List<Place> queue = queues.get(target);
+        List<Place> queue = place.queue;
         queue.remove(place);
         if (queue.isEmpty()) {
-            queues.remove(target);
+            queues.remove(Target.of(place.lock));
         }
         for (Place next : queue) {
             if (!next.isHeld() && admits(queue, next, false)) {
@@ -227,6 +228,11 @@ public final class LockQueues {
         return LockAnswer.of(held, held == locks.size() ? Obstacle.NONE : Obstacle.TAKEN);
     }
 
+    private LockAnswer end(Owner owner) {
+        List.copyOf(owner.places.values()).forEach(this::leave);
+        return LockAnswer.of(0, Obstacle.NONE);
+    }
+
     private LockAnswer release(Owner owner, List<Lock> locks) {
         locks.stream().map(owner.places::get).filter(Objects::nonNull).forEach(this::leave);
         return LockAnswer.of(0, Obstacle.NONE);
@@ -238,7 +244,7 @@ public final class LockQueues {
         for (Owner owner : owners.values()) {
             Place awaited = owner.awaited;
             if (awaited != null && !awaited.isHeld()) {
-                for (Place place : queues.get(Target.of(awaited.lock))) {
+                for (Place place : awaited.queue) {
                     if (place.isHeld() && place.conflictsWith(awaited)) {
                         waits.add(new LockAnswer.Wait(owner.id, place.owner.id));
                     }

@@ -35,6 +35,11 @@ import java.util.stream.Collectors;
  */
 public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, LockAnswer> queues) {
     public LockAnswer answer(LockRequest request) {
+        if (homes.current().size() == 1 && request.step() == Step.TRY) {
+            // The only home stops at the first lock that it cannot grant, so nothing has to be divided or given back.
+            LockAnswer answer = queues.apply(homes.current().get(0), request);
+            return new LockAnswer(answer.held(), answer.obstacle(), homes.current(), List.of());
+        }
         return switch (request.step()) {
             case TRY, CHECK -> inOrder(request);
             case AWAIT, POLL, INSIST -> await(request);

@@ -28,6 +28,7 @@ import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
+import io.partita.engine.partitions.partition.items.ImmediateEntries;
 import io.partita.engine.partitions.partition.items.ItemVersions;
 import io.partita.engine.partitions.partition.items.ItemWriter;
 import io.partita.engine.partitions.partition.items.OriginWriter;
@@ -108,7 +109,7 @@ public final class Replica implements StateMachine {
     /** The applied index that is in the store: behind the other one when the last commands changed nothing. */
     private long storedIndex;
 
-    private Replica(OrderedStore store, int replicaSetId, Catalog committed, long maxCollectionBytes) {
+    private Replica(OrderedStore store, int replicaSetId, Catalog committed, long maxCollectionBytes, boolean isAlone) {
         this.store = store;
         this.replicaSetId = replicaSetId;
         this.reader = new PartitionReader(store);
@@ -127,11 +128,13 @@ public final class Replica implements StateMachine {
         this.views = new ViewSource(store, time);
         ItemVersions versions = new ItemVersions();
         this.shardWriter = new ShardWriter(writes, time);
+        ImmediateEntries entries = new ImmediateEntries(writes, statistics, changes, isAlone);
         this.itemWriter = new ItemWriter(
                 catalog,
                 writes,
                 statistics,
                 changes,
+                entries,
                 new ItemCollections(writes, maxCollectionBytes),
                 prepared,
                 shares,
@@ -144,7 +147,7 @@ public final class Replica implements StateMachine {
                 writes,
                 new DataRemoval(writes, statistics, changes),
                 new PartitionInheritance(replicaSetId, writes, statistics, changes));
-        this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time);
+        this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time, entries);
         this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter, time);
         this.clusterWriter = new ClusterWriter(replicaSetId, cluster, catalog, writes);
         this.measurements = new Measurements(store, APPLIED_INDEX);
@@ -162,7 +165,12 @@ public final class Replica implements StateMachine {
 
     /** @param maxCollectionBytes the limit of an item collection in a table with local indexes */
     static Replica open(OrderedStore store, int replicaSetId, long maxCollectionBytes) {
-        return new Replica(store, replicaSetId, CatalogEncoding.read(store), maxCollectionBytes);
+        return new Replica(store, replicaSetId, CatalogEncoding.read(store), maxCollectionBytes, false);
+    }
+
+    /** The only replica of a store of one process. It writes the entries of global indexes together with their items. */
+    public static Replica openAlone(OrderedStore store) {
+        return new Replica(store, 0, CatalogEncoding.read(store), ItemCollections.MAX_BYTES, true);
     }
 
     private static Collection<Integer> partitionsOf(Catalog catalog, int replicaSetId) {

@@ -308,7 +308,8 @@ public final class RoutedStore implements ItemStore {
                 coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED,
                 true,
                 false,
-                tables.hasOrderedKeys());
+                tables.hasOrderedKeys(),
+                false);
     }
 
     @Override

@@ -103,7 +103,8 @@ final class TransactionWrites {
 
     private TransactWriteResponse writeOnce(TransactWriteRequest request, TransactionLimit limit) {
         List<PreparedWrite> writes = prepare(request.writes(), limit);
-        if (writes.size() > TransactWriteRequest.MAX_WRITES) {
+        // A store of one process gets all writes as one command, and measures their items while it reads them anyway.
+        if (writes.size() > TransactWriteRequest.MAX_WRITES && (!coordinator.isAlone() || request.reads() != null)) {
             checkStoredSize(writes, limit);
         }
         TransactWriteRequest.Source source = request.source();

@@ -197,6 +197,9 @@ public final class Coordinator {
     }
 
     private Result attempt(List<Part> parts, @Nullable TokenHome home, ReadGuards guards) {
+        if (isAlone() && guards.ranges().isEmpty()) {
+            return writeTogether(parts, home);
+        }
         Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
         SetWrites.of(parts)
                 .forEach((replicaSetId, writes) ->

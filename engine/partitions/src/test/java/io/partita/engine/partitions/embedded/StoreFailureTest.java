@@ -18,6 +18,7 @@ import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -61,8 +62,12 @@ final class StoreFailureTest {
                 ordered, options, InstantSource.system(), Executors.newSingleThreadScheduledExecutor(), Runnable::run);
     }
 
-    /** A store whose background work never runs. */
+    /** A store that leaves its indexes to background work, which never runs. */
     private ItemStore openIdle(EmbeddedOptions options) {
+        return openWithoutBackground(options.withDeferredIndexes());
+    }
+
+    private ItemStore openWithoutBackground(EmbeddedOptions options) {
         ScheduledExecutorService idle = new ScheduledThreadPoolExecutor(1) {
             @Override
             public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
@@ -264,6 +269,26 @@ final class StoreFailureTest {
     }
 
     @Test
+    void smallWritesOfTooManyLargeItemsAreRefusedAsAWhole() {
+        try (ItemStore store = open(EmbeddedOptions.DEFAULT)) {
+            createTable(store);
+            String large = "x".repeat(400_000);
+            List<WriteRequest> deletes = new ArrayList<>();
+            for (int i = 0; i < 170; i++) {
+                store.write(new WriteRequest.Put(
+                        "table", Samples.item("pk", "p", "sk", i, "v", large), WriteOptions.DEFAULT));
+                deletes.add(new WriteRequest.Delete("table", Samples.key("p", i), WriteOptions.DEFAULT));
+            }
+
+            assertThat(catchThrowableOfType(
+                            StoreException.class, () -> store.commit(new TransactWriteRequest(deletes, null))))
+                    .hasMessageContaining("bytes together, and the most is 67108864");
+            store.commit(new TransactWriteRequest(deletes.subList(10, 170), null));
+            assertThat(store.describeTable("table").size().items()).isEqualTo(10);
+        }
+    }
+
+    @Test
     void independentWritesShareTheirCommits() {
         try (ItemStore store = open(EmbeddedOptions.DEFAULT)) {
             createTable(store);
@@ -300,6 +325,34 @@ final class StoreFailureTest {
         }
         try (ItemStore store = openIdle(EmbeddedOptions.DEFAULT)) {
             assertThat(indexed(store)).as("taken in after the restart").containsExactly(item(1));
+        }
+    }
+
+    @Test
+    void anEntryIsWrittenInTheCommitOfItsItem() {
+        try (ItemStore store = openWithoutBackground(EmbeddedOptions.DEFAULT)) {
+            createTable(store, GLOBAL);
+            ordered.failAfter(1, ErrorCode.STORAGE_FULL);
+            put(store, 1);
+            assertThat(failureOf(() -> put(store, 2))).isEqualTo(ErrorCode.STORAGE_FULL);
+
+            assertThat(indexed(store)).containsExactly(item(1));
+            assertThat(store.count("table", "global", false)).hasValue(1);
+        }
+    }
+
+    @Test
+    void aWriteDoesNotOvertakeTheChangesThatAnEarlierProcessHasLeft() {
+        try (ItemStore store = openIdle(EmbeddedOptions.DEFAULT)) {
+            createTable(store, GLOBAL);
+            put(store, 1);
+        }
+        try (ItemStore store = openWithoutBackground(EmbeddedOptions.DEFAULT.withIndexWait(Duration.ofMinutes(5)))) {
+            store.write(new WriteRequest.Delete("table", Samples.key("p", 1), WriteOptions.DEFAULT));
+            put(store, 2);
+
+            assertThat(indexed(store)).containsExactly(item(2));
+            assertThat(store.count("table", "global", false)).hasValue(1);
         }
     }
 
@@ -363,7 +416,11 @@ final class StoreFailureTest {
         ScheduledExecutorService stopped = Executors.newSingleThreadScheduledExecutor();
         stopped.shutdown();
         try (ItemStore store = EmbeddedStore.open(
-                OrderedStores.at(directory), EmbeddedOptions.DEFAULT, InstantSource.system(), stopped, Runnable::run)) {
+                OrderedStores.at(directory),
+                EmbeddedOptions.DEFAULT.withDeferredIndexes(),
+                InstantSource.system(),
+                stopped,
+                Runnable::run)) {
             createTable(store, GLOBAL);
             put(store, 1);
         }

@@ -45,7 +45,8 @@ final class StoreModelTest {
             for (int i = 0; i < 1_200; i++) {
                 if (random.nextInt(60) == 0) {
                     store.close();
-                    store = EmbeddedItemStoreProvider.open(location, options);
+                    store = EmbeddedItemStoreProvider.open(
+                            location, random.nextBoolean() ? options : options.withDeferredIndexes());
                     use.use(store);
                 }
                 use.step();

@@ -15,8 +15,10 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.Grant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A user may lock what a commit of hers may write. For the parent of a new row, the right to check it suffices. */
 public record LockRights(ItemStore store, Resources resources, Permission permission) {
@@ -24,14 +26,28 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
 
     /** The first lock of a request that the user may not take. */
     public Optional<Lock> refused(LockRequest request) {
-        return request.step().takes()
-                ? request.locks().stream().filter(lock -> !allows(lock)).findFirst()
-                : Optional.empty();
+        Set<String> writableTables = new HashSet<>();
+        for (Lock lock : request.step().takes() ? request.locks() : List.<Lock>of()) {
+            boolean isKnown = lock.key() != null && writableTables.contains(lock.table());
+            if (!isKnown && !allows(lock, writableTables)) {
+                return Optional.of(lock);
+            }
+        }
+        return Optional.empty();
     }
 
-    private boolean allows(Lock lock) {
-        return WRITES.stream().anyMatch(write -> allows(write, lock))
-                || (lock.mode() == LockMode.FOR_KEY_SHARE && allows(Action.CONDITION_CHECK_ITEM, lock));
+    /** @param writableTables receives the table if the user may write its rows whatever their keys */
+    private boolean allows(Lock lock, Set<String> writableTables) {
+        for (Action write : WRITES) {
+            TableUse use = use(write, lock);
+            if (allows(use, lock)) {
+                if (lock.key() != null && !use.wereFactsAsked()) {
+                    writableTables.add(lock.table());
+                }
+                return true;
+            }
+        }
+        return lock.mode() == LockMode.FOR_KEY_SHARE && allows(use(Action.CONDITION_CHECK_ITEM, lock), lock);
     }
 
     /** Throws ACCESS_DENIED, in the words of the policies if they refuse the write outright. */
@@ -43,7 +59,7 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
                         + resources.table(lock.table()));
     }
 
-    private Access use(Action action, Lock lock) {
+    private TableUse use(Action action, Lock lock) {
         PrimaryKey key = lock.key();
         return new TableUse(action, resources.table(lock.table()), null, (unknown, facts) -> {
             facts.inCommit();
@@ -55,8 +71,7 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
         });
     }
 
-    private boolean allows(Action action, Lock lock) {
-        Access use = use(action, lock);
+    private boolean allows(Access use, Lock lock) {
         if (lock.key() != null) {
             return permission.allows(use);
         }

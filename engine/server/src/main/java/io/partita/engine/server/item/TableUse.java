@@ -45,6 +45,11 @@ final class TableUse implements Access {
         return facts().items();
     }
 
+    /** Whether a decision has depended on more than the action and the resource. */
+    boolean wereFactsAsked() {
+        return facts != null;
+    }
+
     private Facts facts() {
         Facts known = facts;
         if (known == null) {

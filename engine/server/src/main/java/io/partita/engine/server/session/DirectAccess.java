@@ -18,7 +18,11 @@ import io.partita.engine.server.item.LeadingKey;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,16 +71,36 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission) {
 
     boolean allows(TransactWriteRequest commit) {
         RangeReads reads = commit.reads();
-        return commit.writes().stream().allMatch(write -> allows(write, true))
+        return allowsEach(commit.writes(), true)
                 && (reads == null
                         || (reads.queries().stream().allMatch(this::allows)
                                 && reads.scans().stream().allMatch(this::allows)));
     }
 
-    /** The right to write a guard by itself depends on its whole key. */
+    /** A decision that has not looked at the key of a write holds for all writes of that kind to its table. */
+    boolean allowsEach(List<WriteRequest> writes, boolean inTransaction) {
+        Map<String, Set<Action>> forAnyKey = new HashMap<>();
+        for (WriteRequest write : writes) {
+            Set<Action> known = forAnyKey.computeIfAbsent(write.table(), table -> EnumSet.noneOf(Action.class));
+            if (known.add(action(write)) && !allows(write, inTransaction, () -> known.remove(action(write)))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     boolean allows(WriteRequest write, boolean inTransaction) {
+        return allows(write, inTransaction, () -> {});
+    }
+
+    /** The right to write a guard by itself depends on its whole key. */
+    private boolean allows(WriteRequest write, boolean inTransaction, Runnable onLookAtKey) {
+        Supplier<List<AttributeValue>> key = () -> {
+            onLookAtKey.run();
+            return partition(write);
+        };
         return (inTransaction || !GuardOwners.isGuardTable(write.table()))
-                && allows(action(write), write.table(), null, () -> partition(write), inTransaction);
+                && allows(action(write), write.table(), null, key, inTransaction);
     }
 
     /** @param partitions the values of the partition key, or none if they are not known */

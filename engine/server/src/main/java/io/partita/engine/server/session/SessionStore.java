@@ -1,6 +1,7 @@
 package io.partita.engine.server.session;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -59,6 +60,7 @@ final class SessionStore extends ForwardingStore {
     private final SessionEntrance.Tables tables;
     private final Origin origin;
     private final BooleanSupplier isFenced;
+    private final boolean isSingleServer;
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
 
     /** Who makes the calls, and who is told of them. */
@@ -70,6 +72,12 @@ final class SessionStore extends ForwardingStore {
         this.tables = tables;
         this.origin = origin;
         this.isFenced = isFenced;
+        this.isSingleServer = store.capabilities().isEmbedded();
+    }
+
+    @Override
+    public Capabilities capabilities() {
+        return isSingleServer ? super.capabilities().inSingleServer() : super.capabilities();
     }
 
     @Override
@@ -109,7 +117,7 @@ final class SessionStore extends ForwardingStore {
     public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
         return change(
                 "WriteItems",
-                access -> writes.stream().allMatch(write -> access.allows(write, false)),
+                access -> access.allowsEach(writes, false),
                 () -> store.writeEach(writes),
                 () -> super.writeEach(writes));
     }

@@ -125,7 +125,8 @@ final class RowCache {
                 }
             }
         }
-        if (all) {
+        if (all || batch.changes().size() >= STRIPES / 4) {
+            // A look at every stripe costs less than hashing so many keys again.
             endAll();
         } else {
             batch.changes().forEach(change -> endStripe(stripe(new RowKey(change.key()))));
@@ -173,7 +174,9 @@ final class RowCache {
     /** May be called again for a stripe that is even already, which then stays. */
     private void endStripe(int stripe) {
         long number = stripes.get(stripe);
-        stripes.set(stripe, number + (number & 1));
+        if ((number & 1) != 0) {
+            stripes.set(stripe, number + 1);
+        }
     }
 
     private static int stripe(RowKey key) {

@@ -41,6 +41,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -198,6 +199,24 @@ class SessionPoliciesTest {
                             run(session, "BEGIN", ALLOWED.get(1), "UPSERT INTO notes VALUES ('bob', 'x')", "COMMIT")))
                     .isEqualTo("28000");
             assertThat(run(owner, "SELECT body FROM notes WHERE id = 'bob'")).isEqualTo("secret");
+        }
+    }
+
+    @Test
+    void anAllowedKeyOpensNoWayForTheNextOneOfItsStatement() throws Exception {
+        try (Connection session = DriverManager.getConnection(
+                        "jdbc:partita://127.0.0.1:" + server.address().getPort()
+                                + "?silenceTimeout=60&execution=server&writeLocks=true",
+                        anna.id(),
+                        anna.secret());
+                Statement statement = session.createStatement()) {
+            statement.execute("BEGIN");
+            statement.execute("UPSERT INTO notes VALUES ('anna', 'mine'), ('bob', 'x')");
+
+            assertThat(statement.getWarnings().getSQLState())
+                    .as("the lock was refused")
+                    .isEqualTo("01P14");
+            assertThat(stateOf(() -> run(session, "COMMIT"))).isEqualTo("28000");
         }
     }
 

@@ -1,7 +1,6 @@
 package io.partita.engine.partitions.index.maintenance;
 
 import io.partita.engine.api.encoding.ItemEncoding;
-import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
@@ -33,10 +32,7 @@ final class RoutedMutations {
             add(index, new Mutation(change.sequence(), removed.storageKey(), null, change.time()));
         }
         IndexEntry put = difference.put();
-        // An item that is older than the index may have a value that no key can have.
-        if (put != null
-                && (table.definition().takesAnyIndexKeys()
-                        || KeyValidation.isWithinLimits(index.definition().key(), table.key(), put.item()))) {
+        if (put != null && put.isAllowedIn(table, index)) {
             add(
                     index,
                     new Mutation(change.sequence(), put.storageKey(), ItemEncoding.encode(put.item()), change.time()));

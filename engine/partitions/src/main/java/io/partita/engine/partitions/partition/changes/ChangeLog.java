@@ -139,6 +139,12 @@ public final class ChangeLog {
         return records;
     }
 
+    /** Whether a change that is staged now comes after records that are not removed yet, with what is staged. */
+    public boolean hasEarlier(int partition) {
+        Extent extent = renewed.getOrDefault(partition, extents.get(partition));
+        return (extent != null && extent.stagedRecords > 0) || origins.stagedOf(partition) != null;
+    }
+
     public void append(WriteBatch batch, int partition, ChangeRecord change) {
         batch.put(key(partition, change.sequence()), change.encode());
         Extent extent = markDirty(partition);

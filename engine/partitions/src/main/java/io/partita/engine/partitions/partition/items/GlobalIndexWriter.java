@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.Mutation;
@@ -28,9 +29,16 @@ public final class GlobalIndexWriter {
     private final Statistics statistics;
     private final ChangeLog changes;
     private final StagedTime time;
+    private final ImmediateEntries immediate;
 
     public GlobalIndexWriter(
-            StagedCatalog catalog, StagedWrites writes, Statistics statistics, ChangeLog changes, StagedTime time) {
+            StagedCatalog catalog,
+            StagedWrites writes,
+            Statistics statistics,
+            ChangeLog changes,
+            StagedTime time,
+            ImmediateEntries immediate) {
+        this.immediate = immediate;
         this.time = time;
         this.catalog = catalog;
         this.writes = writes;
@@ -111,7 +119,11 @@ public final class GlobalIndexWriter {
         if (isPast(fill.route(), target)) {
             throw CatalogRefusals.moved();
         }
-        if (progress(fill.route()) > fill.asOf()) {
+        Index filled = target.index();
+        if (filled != null && immediate.mayWrite(filled)) {
+            // Another thread has finished the filling, and these entries may be outdated by now.
+            return Result.Done.DONE;
+        } else if (progress(fill.route()) > fill.asOf()) {
             return Result.Outdated.OUTDATED;
         }
         writes.at(0);

@@ -41,6 +41,7 @@ public final class ItemWriter {
     private final StagedWrites writes;
     private final Statistics statistics;
     private final ChangeLog changes;
+    private final ImmediateEntries entries;
     private final ItemCollections collections;
     private final PreparedItems prepared;
     private final Shares shares;
@@ -53,6 +54,7 @@ public final class ItemWriter {
             StagedWrites writes,
             Statistics statistics,
             ChangeLog changes,
+            ImmediateEntries entries,
             ItemCollections collections,
             PreparedItems prepared,
             Shares shares,
@@ -64,6 +66,7 @@ public final class ItemWriter {
         this.writes = writes;
         this.statistics = statistics;
         this.changes = changes;
+        this.entries = entries;
         this.collections = collections;
         this.prepared = prepared;
         this.shares = shares;
@@ -256,7 +259,7 @@ public final class ItemWriter {
         if (journal != null) {
             writes.batch().put(journal.key(change.time(), storageKey), encoded == null ? new byte[0] : encoded);
         }
-        if (!table.globalIndexes().isEmpty()) {
+        if (!table.globalIndexes().isEmpty() && !entries.tryStage(table, partition, change)) {
             changes.append(writes.batch(), partition, change);
         }
         shards.append(place, change, isExpiry);

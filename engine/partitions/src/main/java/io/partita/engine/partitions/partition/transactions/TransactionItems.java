@@ -2,6 +2,8 @@ package io.partita.engine.partitions.partition.transactions;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Result.Written;
@@ -34,17 +36,19 @@ final class TransactionItems {
     /**
      * What the writes change. All of them are judged, so that the caller learns everything that is wrong.
      *
-     * @throws StoreException TRANSACTION_CANCELED if any is refused
+     * @throws StoreException TRANSACTION_CANCELED if any is refused; VALIDATION if their items are too large together
      */
     List<Change> plan(TransactionId id, List<ItemCommand> commands) {
         List<Change> changes = new ArrayList<>(commands.size());
         List<StoreException.Reason> reasons = new ArrayList<>(commands.size());
+        long bytes = 0;
         for (ItemCommand command : commands) {
             @Nullable StoreException refusal = null;
             try {
                 Change change = items.change(command, id);
                 items.checkCollection(change);
                 changes.add(change);
+                bytes += change.written().bytes();
             } catch (StoreException e) {
                 if (!isReason(e)) {
                     throw e;
@@ -52,6 +56,13 @@ final class TransactionItems {
                 refusal = e;
             }
             reasons.add(refusal == null ? StoreException.Reason.NONE : new StoreException.Reason(refusal));
+            if (commands.size() > TransactWriteRequest.MAX_WRITES) {
+                // No log of a cluster has so large a command, so no replica of an older release decides otherwise.
+                bytes += refusal == null || refusal.item() == null
+                        ? 0
+                        : refusal.item().sizeBytes();
+                TransactionLimit.PARTITA.check(commands.size(), bytes);
+            }
         }
         if (changes.size() < commands.size()) {
             throw StoreException.cancelled(reasons);

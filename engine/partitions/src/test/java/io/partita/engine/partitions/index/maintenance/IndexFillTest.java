@@ -13,6 +13,7 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.ApplyChanges;
 import io.partita.engine.partitions.command.IndexCommand.Mutation;
 import io.partita.engine.partitions.command.IndexCommand.Route;
@@ -54,6 +55,32 @@ final class IndexFillTest {
     private void put(Item item) {
         byte[] key = Objects.requireNonNull(table().items().keyOf(item));
         apply(new ItemCommand.PutItem(key, ItemEncoding.decode(ItemEncoding.encode(item)), null, false));
+    }
+
+    /** A second thread may still be filling when the first has finished. */
+    @Test
+    void aLateStepDoesNotBringBackAnEntryThatWasRemovedWithItsItem() {
+        replica = Replica.openAlone(store);
+        apply(new CatalogCommand.CreateTable(
+                TableDefinition.of("table", Samples.PK_SK), Instant.EPOCH, 1, Placement.EMBEDDED));
+        put(BEFORE);
+        apply(new CatalogCommand.CreateIndex("table", GLOBAL, Placement.EMBEDDED));
+        Index index = table().globalIndexes().get(0);
+        IndexEntry entry = Objects.requireNonNull(IndexEntry.of(index, BEFORE));
+        Command step = new IndexCommand.FillEntries(
+                new Route(
+                        table().partitions().partitions().get(0).id(),
+                        index.partitions().partitions().get(0).id()),
+                replica.appliedIndex(),
+                List.of(new Mutation(replica.appliedIndex(), entry.storageKey(), ItemEncoding.encode(entry.item()))));
+        apply(step);
+        apply(new CatalogCommand.ActivateIndex(table().id(), index.id()));
+        assertThat(store.get(entry.storageKey())).isNotNull();
+
+        put(Samples.item("pk", "a", "sk", 1));
+        apply(step);
+
+        assertThat(store.get(entry.storageKey())).isNull();
     }
 
     /** Then no change is there to say how far the items have come that are read for the index. */

@@ -1,0 +1,81 @@
+package io.partita.engine.partitions.partition.items;
+
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.index.IndexDifference;
+import io.partita.engine.partitions.index.IndexEntry;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
+import io.partita.engine.partitions.partition.sizes.Statistics;
+import io.partita.engine.partitions.partition.staging.StagedWrites;
+
+/**
+ * Stages the entries of global indexes in the commit of their item, which then needs no change record. That takes a replica
+ * that has all partitions and moves none, as in a store of one process.
+ */
+public final class ImmediateEntries {
+    private final StagedWrites writes;
+    private final Statistics statistics;
+    private final ChangeLog changes;
+    private final boolean isEnabled;
+
+    public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, boolean isEnabled) {
+        this.writes = writes;
+        this.statistics = statistics;
+        this.changes = changes;
+        this.isEnabled = isEnabled;
+    }
+
+    /** Whether an index can have entries that came without a change record. Nothing would correct a late step of its filling. */
+    boolean mayWrite(Index index) {
+        return isEnabled && index.status() == Status.ACTIVE;
+    }
+
+    /** Returns false, and stages nothing, while an index is being filled or earlier changes of the partition wait. */
+    boolean tryStage(Table table, int partition, ChangeRecord change) {
+        for (Index index : table.globalIndexes()) {
+            if (!mayWrite(index)) {
+                return false;
+            }
+        }
+        if (changes.hasEarlier(partition)) {
+            return false;
+        }
+        for (Index index : table.globalIndexes()) {
+            stage(table, index, IndexDifference.of(index, change.before(), change.after()));
+        }
+        return true;
+    }
+
+    private void stage(Table table, Index index, IndexDifference difference) {
+        IndexEntry before = difference.before();
+        IndexEntry removed = difference.removed();
+        IndexEntry put = difference.put();
+        boolean puts = put != null && put.isAllowedIn(table, index);
+        if (before != null && (removed != null || puts) && isStored(table, index, before)) {
+            count(index, before, -1);
+        }
+        if (removed != null) {
+            writes.batch().delete(removed.storageKey());
+        }
+        if (put != null && puts) {
+            writes.batch().put(put.storageKey(), ItemEncoding.encode(put.item()));
+            count(index, put, 1);
+        }
+    }
+
+    /** The index has every earlier change, so only an entry that it may have refused needs a lookup. */
+    private boolean isStored(Table table, Index index, IndexEntry entry) {
+        return entry.hasUsualKey(table, index) || writes.get(entry.storageKey()) != null;
+    }
+
+    private void count(Index index, IndexEntry entry, long sign) {
+        statistics.add(
+                index.partitions().owner(entry.storageKey()).id(),
+                index.id(),
+                sign,
+                sign * entry.item().sizeBytes());
+    }
+}
