@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -41,7 +43,7 @@ final class AtomicStatementTest {
     private static final String DOUBLE = "UPDATE items SET n = n * 2 WHERE p = 'a'";
 
     private final Bench bench = Bench.withTable();
-    private final QueryEngine engine = new QueryEngine(bench.store(), bench.clock(), bench.workers());
+    private QueryEngine engine = new QueryEngine(bench.store(), bench.clock(), bench.workers());
     private Execution execution = Execution.of(AUTO);
 
     private static SessionOptions options(TransactionOptions.AtomicStatements atomic) {
@@ -155,7 +157,29 @@ final class AtomicStatementTest {
     }
 
     @Test
+    void aCommitWithinTheProcessHasNoTokenAndIsNeverSentAgain() {
+        beforeCommits(1, number -> {
+            throw new StoreException(ErrorCode.UNKNOWN_OUTCOME, "the sync has failed");
+        });
+        assertThat(catchThrowableOfType(QueryException.class, () -> count(DOUBLE))
+                        .code())
+                .isEqualTo(QueryErrorCode.OUTCOME_UNKNOWN);
+        assertThat(bench.store().requests(TransactWriteRequest.class))
+                .singleElement()
+                .extracting(TransactWriteRequest::token)
+                .isNull();
+    }
+
+    @Test
     void anUnknownOutcomeIsAskedForOnceAndNeverRepeatedAsANewStatement() {
+        ForwardingStore inAnotherProcess = new ForwardingStore(bench.store()) {
+            @Override
+            public Capabilities capabilities() {
+                return super.capabilities().synchronous();
+            }
+        };
+        engine.close();
+        engine = new QueryEngine(inAnotherProcess, bench.clock(), bench.workers());
         IntConsumer lose = number -> {
             throw new StoreException(ErrorCode.UNKNOWN_OUTCOME, "no answer");
         };
