@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.partita.tck.architecture</module.name>
+    <excludedGroups>clients</excludedGroups>
   </properties>
 
   <dependencies>
@@ -81,9 +82,27 @@
       <artifactId>partita-tck-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- The project of the tutorial runs with these two. -->
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-core</artifactId>
+      <version>${flyway.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>clients</id>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <profile>
       <id>tools</id>
       <dependencies>

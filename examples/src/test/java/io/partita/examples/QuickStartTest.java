@@ -6,22 +6,48 @@ import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The tour over some of the data: each statement takes the way that its title says. */
 class QuickStartTest {
     private static final Set<String> COUNTRIES = Set.of("FR", "US", "NO", "GL");
+    private static final DatabaseAddress CITIES = DatabaseAddress.of("mem:QuickStartTest", Tour.PROPERTIES);
+
+    @BeforeAll
+    static void load() throws Exception {
+        CityTable.load(CITIES, COUNTRIES::contains, Progress.NONE);
+    }
+
+    @Test
+    void answersTheFirstQueryOfTheReadme() throws Exception {
+        String readme = Files.readString(Path.of("../README.md"));
+        Matcher query = Pattern.compile("cities -e \"(.*)\"").matcher(readme);
+        assertThat(query.find()).isTrue();
+
+        List<String> lines = new ArrayList<>();
+        try (Connection connection = CITIES.connect();
+                ResultSet rows = connection.createStatement().executeQuery(query.group(1))) {
+            while (rows.next()) {
+                lines.add(rows.getString(1) + " | " + rows.getString(2));
+            }
+        }
+        assertThat(readme).containsIgnoringWhitespaces(String.join("\n", lines) + "(" + lines.size() + " rows)");
+    }
 
     @Test
     void showsTheAccessPathsThatItPromises() throws Exception {
-        DatabaseAddress address = DatabaseAddress.of("mem:QuickStartTest", Tour.PROPERTIES);
-        CityTable.load(address, COUNTRIES::contains, Progress.NONE);
-
         StringWriter text = new StringWriter();
-        try (Connection connection = address.connect()) {
+        try (Connection connection = CITIES.connect()) {
             new Tour(connection, new PrintWriter(text), false, System::nanoTime).run(TourStep.ALL);
         }
         List<String> steps = List.of(text.toString().split("(?m)^\\d\\. "));

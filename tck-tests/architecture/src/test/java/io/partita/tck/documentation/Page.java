@@ -10,6 +10,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A Markdown file of the repository.
@@ -20,6 +22,7 @@ record Page(Path path, List<String> lines) {
     private static final Path ROOT = Repository.root();
     private static final String FENCE = "```";
     private static final String INDENT = "    ";
+    private static final Pattern FILE = Pattern.compile("`(\\w[\\w/-]*\\.(?:java|py|mjs|sql|xml))`:$");
 
     Page {
         lines = List.copyOf(lines);
@@ -71,7 +74,8 @@ record Page(Path path, List<String> lines) {
                     next++;
                 }
                 String language = line.substring(FENCE.length()).strip();
-                examples.add(new Example(begin + 2, language, lines.subList(begin + 1, next), next + 1));
+                examples.add(
+                        new Example(begin + 2, language, fileBefore(begin), lines.subList(begin + 1, next), next + 1));
             } else if (line.startsWith(INDENT)
                     && (begin == 0 || lines.get(begin - 1).isBlank())) {
                 while (next < lines.size() && lines.get(next).startsWith(INDENT)) {
@@ -80,12 +84,22 @@ record Page(Path path, List<String> lines) {
                 List<String> text = lines.subList(begin, next).stream()
                         .map(indented -> indented.substring(INDENT.length()))
                         .toList();
-                examples.add(new Example(begin + 1, "", text, next));
+                examples.add(new Example(begin + 1, "", "", text, next));
                 continue;
             }
             next++;
         }
         return examples;
+    }
+
+    private String fileBefore(int fence) {
+        Matcher name = FILE.matcher(lines.get(Math.max(0, fence - 2)));
+        return name.find() ? name.group(1) : "";
+    }
+
+    /** Whether the page has the reader save a file whose name ends like this. */
+    boolean hasFile(String ending) {
+        return examples().stream().anyMatch(example -> example.file().endsWith(ending));
     }
 
     /** What a block prints: the block marked {@code text} below it, or nothing if there is none. */

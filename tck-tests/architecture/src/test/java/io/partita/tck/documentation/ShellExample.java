@@ -12,7 +12,7 @@ final class ShellExample {
 
     private static final Set<String> HERE = Set.of(
             "partita", "java", "printf", "echo", "cat", "mkdir", "cp", "mv", "rm", "ls", "head", "gzip", "zcat", "curl",
-            ".");
+            ".", "bash");
 
     /** Programs that make an indented block a block of commands, and that not every machine has. */
     private static final Set<String> ELSEWHERE =
@@ -28,7 +28,6 @@ final class ShellExample {
 
     private static final String DOCUMENT = "<<'END'";
     private static final Pattern WORD = Pattern.compile("(\\S+).*", Pattern.DOTALL);
-    private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?(?:final )?class (\\w+)");
 
     private ShellExample() {}
 
@@ -42,27 +41,26 @@ final class ShellExample {
                 .anyMatch(word -> HERE.contains(word) || ELSEWHERE.contains(word));
     }
 
-    /** Whether it takes part in the script of its page: commands for this machine, and programs that these start. */
-    static boolean runsHere(Example example) {
+    /**
+     * Whether it takes part in the script of its page: commands for this machine, and the files that these use.
+     *
+     * @param tools how the commands begin that can run in addition to those of every machine
+     */
+    static boolean runsHere(Example example, Set<String> tools) {
         if (!isShell(example)) {
-            return isProgram(example);
+            return example.isFile();
         }
         return !OTHER_MACHINES.matcher(example.text()).find()
-                && commands(example).stream().allMatch(command -> HERE.contains(firstWord(command)));
+                && commands(example).stream()
+                        .allMatch(command -> HERE.contains(firstWord(command))
+                                || tools.stream().anyMatch(command::startsWith));
     }
 
-    private static boolean isProgram(Example example) {
-        return example.language().equals("java")
-                && CLASS.matcher(example.text()).find();
-    }
-
-    /** The commands, or one that keeps the program in a file of its name. */
+    /** The commands, or one that saves the file. */
     static String script(Example example) {
-        if (!isProgram(example)) {
-            return String.join("\n", commands(example)) + "\n";
-        }
-        Matcher name = CLASS.matcher(example.text());
-        return name.find() ? "cat >" + name.group(1) + ".java <<'END'\n" + example.text() + "\nEND\n" : "";
+        return example.isFile()
+                ? "save " + example.file() + " " + DOCUMENT + "\n" + example.text() + "\nEND\n"
+                : String.join("\n", commands(example)) + "\n";
     }
 
     private static String firstWord(String command) {

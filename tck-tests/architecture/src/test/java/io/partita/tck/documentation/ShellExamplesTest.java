@@ -9,8 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,14 +31,28 @@ class ShellExamplesTest {
     private Path folder;
 
     static Stream<Page> pages() {
-        return Page.all().stream().filter(page -> page.examples().stream().anyMatch(ShellExample::isShell));
+        Pattern wanted = Pattern.compile(System.getProperty("manual.page", ""));
+        return Page.all().stream()
+                .filter(page -> wanted.matcher(page.toString()).find())
+                .filter(page -> page.examples().stream().anyMatch(ShellExample::isShell));
     }
 
     @ParameterizedTest
     @MethodSource("pages")
     void run(Page page) throws Exception {
-        List<Example> examples =
-                page.examples().stream().filter(ShellExample::runsHere).toList();
+        follow(page, page.hasFile("pom.xml") ? Set.of("mvn -q ") : Set.of());
+    }
+
+    @Test
+    @Tag("clients")
+    void runWithTheClientsOfOtherLanguages() throws Exception {
+        follow(Page.at("docs/sdk.md"), Set.of("aws ", "python3 ", "npm ", "node "));
+    }
+
+    private void follow(Page page, Set<String> tools) throws Exception {
+        List<Example> examples = page.examples().stream()
+                .filter(example -> ShellExample.runsHere(example, tools))
+                .toList();
         StringBuilder script = new StringBuilder();
         for (Example example : examples) {
             script.append("printf '").append(SEPARATOR).append("'\n").append(ShellExample.script(example));
@@ -74,14 +92,13 @@ class ShellExamplesTest {
 
     /** Puts free ports in the place of those that pages name, because others may listen there. */
     private static String withFreePorts(String script) {
-        String text = script;
-        for (String port : List.of("8000", "9100")) {
-            text = text.replaceAll("\\b" + port + "\\b", String.valueOf(FreePorts.consecutive(3)));
-        }
-        return text;
+        int first = FreePorts.consecutive(3);
+        return script.replaceAll("\\b8000\\b", String.valueOf(first))
+                .replaceAll("\\b8001\\b", String.valueOf(first + 1))
+                .replaceAll("\\b9100\\b", String.valueOf(FreePorts.consecutive(3)));
     }
 
-    /** Makes {@code partita} and {@code java} run the classes under test, and servers go on while the next commands run. */
+    /** Makes {@code partita}, {@code java} and {@code mvn} run the classes under test, and servers go on while the next commands run. */
     private static String prelude() throws IOException {
         try (var text = ShellExamplesTest.class.getResourceAsStream("prelude.sh")) {
             return new String(text.readAllBytes(), UTF_8)
@@ -90,6 +107,8 @@ class ShellExamplesTest {
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString())
                     .replace("@CLASSPATH@", System.getProperty("java.class.path"))
+                    .replace("@MAVEN@", PageProject.class.getName())
+                    .replace("@PYTHON@", System.getProperty("clients.python", "/usr/bin/python3"))
                     .replace("@COMMAND@", PartitaCommand.class.getName());
         }
     }

@@ -24,6 +24,8 @@ class SqlExamplesTest {
     private static final String ANSWER = "--> ";
     private static final Pattern COMMENT = Pattern.compile("(^|\\s+)-- .*$");
 
+    private final List<String> differences = new ArrayList<>();
+
     static Stream<Page> pages() {
         return Page.all().stream().filter(page -> page.examples().stream().anyMatch(SqlExamplesTest::isSql));
     }
@@ -39,19 +41,22 @@ class SqlExamplesTest {
             for (Example example : page.examples()) {
                 if (isSql(example)) {
                     List<String> last = execute(connection, page, example);
-                    List<String> output = page.outputOf(example);
-                    if (!output.isEmpty()) {
-                        assertThat(String.join("\n", last))
-                                .as("%s:%s", page, example.line())
-                                .matches(Output.pattern(output));
-                    }
+                    check(page + ":" + example.line(), last, page.outputOf(example));
                 }
             }
+        }
+        assertThat(differences).isEmpty();
+    }
+
+    private void check(String place, List<String> rows, List<String> expected) {
+        String answer = String.join("\n", rows);
+        if (!expected.isEmpty() && !Output.pattern(expected).matcher(answer).matches()) {
+            differences.add(place + " answers:\n" + answer + "\n");
         }
     }
 
     /** Executes the statements of an example; returns the rows of the last one. */
-    private static List<String> execute(Connection connection, Page page, Example example) throws SQLException {
+    private List<String> execute(Connection connection, Page page, Example example) throws SQLException {
         List<String> rows = List.of();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < example.lines().size(); i++) {
@@ -72,7 +77,7 @@ class SqlExamplesTest {
                         .toList();
                 String place = page + ":" + (example.line() + i);
                 rows = rows(connection, text.toString(), place, !expected.isEmpty());
-                assertThat(expected).as(place).isIn(List.of(), rows);
+                check(place, rows, expected);
                 text.setLength(0);
             }
         }

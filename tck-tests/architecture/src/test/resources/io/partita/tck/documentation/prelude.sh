@@ -19,7 +19,7 @@ serve() {
   servers+=($!)
   while read -r line <&"$output"; do
     printf '%s\n' "$line" >&2
-    case "$line" in *'JDBC: '*) cat <&"$output" >/dev/null & return ;; esac
+    case "$line" in *'JDBC: '* | 'Then: '*) cat <&"$output" >/dev/null & return ;; esac
   done
   return 1
 }
@@ -40,5 +40,24 @@ java() {
     *) run "$@" ;;
   esac
 }
+
+# mvn -q [-Dname=value] [compile] GOAL
+mvn() {
+  case "$2" in
+    -D*) run "$2" @MAVEN@ "$@" ;;
+    *) run @MAVEN@ "$@" ;;
+  esac
+}
+
+# A script of a page runs in a subshell, which has these functions.
+bash() { (. "$@"); }
+
+python3() { command '@PYTHON@' "$@"; }
+save() { mkdir -p "$(dirname "$1")" && cat >"$1"; }
+
+# Clients take no credentials from the machine, and npm installs into the folder of the page.
+export AWS_EC2_METADATA_DISABLED=true AWS_CONFIG_FILE=/dev/null AWS_SHARED_CREDENTIALS_FILE=/dev/null
+unset AWS_PROFILE AWS_SESSION_TOKEN
+npm() { command npm --prefix . --no-audit --no-fund --no-update-notifier "$@"; }
 
 @SCRIPT@
