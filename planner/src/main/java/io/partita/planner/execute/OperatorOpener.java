@@ -146,6 +146,7 @@ final class OperatorOpener {
         } else if (node instanceof RowNode.Constants constants) {
             return ListedTuples.of(constants.rows(), context.arguments());
         } else if (node instanceof RowNode.Changes changes) {
+            context.execution().beforeEffect();
             return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Catalog view) {
             return CatalogTuples.open(view, catalog, context.arguments());

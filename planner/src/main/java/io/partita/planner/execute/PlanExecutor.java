@@ -337,7 +337,7 @@ public final class PlanExecutor {
     /** Opens the rows of a query in the state that it has to see. */
     private RowCursor rows(Plan.Reading query, ReadContext context, Function<ReadContext, RowCursor> opening) {
         ReadState state = state(query.accesses(), context);
-        return RowsInState.open(state, () -> opening.apply(context.in(state)));
+        return RowsInState.open(state, () -> ConfirmedRows.open(context.in(state), opening));
     }
 
     private RowCursor allRows(Plan.Reading query, ReadContext context) {
@@ -366,8 +366,7 @@ public final class PlanExecutor {
             return shared;
         }
         return isNeeded
-                ? ReadState.ofStatement(
-                        transactions.store(), accesses, options.transactions().snapshotAge())
+                ? ReadState.ofStatement(transactions.store(), accesses, options.transactions())
                 : ReadState.CURRENT;
     }
 
@@ -378,7 +377,7 @@ public final class PlanExecutor {
             Function<Demand, RowCursor> query = demand -> rows(
                     plan.query(),
                     context(arguments, execution, true),
-                    in -> RowOpener.open(plan.query(), demand, catalog, in));
+                    in -> new LimitedRows(RowOpener.open(plan.query(), demand, catalog, in), 0, demand.items()));
             return new LockedRows(plan, query, transaction, transactions.store(), context(arguments, execution, true))
                     .open();
         }

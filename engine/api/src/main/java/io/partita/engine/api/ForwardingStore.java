@@ -32,6 +32,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public Snapshot openSnapshot(SnapshotRequest request) {
         return delegate.openSnapshot(request);
+    }
+
+    @Override
+    public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return delegate.readOptimistically(reading);
     }
 
     @Override

@@ -36,6 +36,7 @@ import io.partita.engine.api.table.TimeToLive;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,17 @@ public interface ItemStore extends AutoCloseable {
      */
     default Snapshot openSnapshot(SnapshotRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no snapshots");
+    }
+
+    /**
+     * Reads one committed state without opening a snapshot, which a node of a cluster can do at less cost. The store checks the reads afterwards, and
+     * repeats the reading a few times if a write has overtaken them.
+     *
+     * @param reading names its argument as the snapshot of each read. It may see a mix of states, so it must have no effects. It returns null to give up
+     * @return the result of a reading that saw one state, with all writes that were acknowledged before the call; or null if the caller needs a snapshot
+     */
+    default <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return null;
     }
 
     /** Starts the lease of a snapshot again, if it is still open. It does not wait. */

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.partition.Replica;
@@ -50,6 +51,18 @@ public interface ConsensusGroup extends ReplicationGroup {
      * to in time.
      */
     void handOver();
+
+    /** The term of this member, which has voted in no later one. It is 0 if reads need no witness: with leases, or in a group of one. */
+    long witnessTerm();
+
+    /**
+     * Begins a read barrier that sends no message. A leader and one other member are a majority of three. If both have the leader's term after a read
+     * has begun, no later leader was elected before the read.
+     *
+     * @param term the {@link #witnessTerm} that the other member had after the read began
+     * @return fails with UNAVAILABLE unless this member leads in that term, and the two are a majority
+     */
+    Pending<@Nullable Void> beginWitnessedBarrier(HostAndPort witness, long term);
 
     /** Whether this member leads, as far as it knows. */
     boolean isLeader();

@@ -16,4 +16,7 @@ interface GroupEvents {
 
     /** This member follows another one from here on. */
     void onFollowing();
+
+    /** Where terms and committed members are noted. */
+    MemberTerms terms();
 }

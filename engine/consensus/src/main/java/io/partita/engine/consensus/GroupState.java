@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Whether a member goes on, follows, and is due for a snapshot. Safe for several threads. */
 final class GroupState implements GroupEvents {
     private final long logBytes;
+    private final MemberTerms terms = new MemberTerms();
     private final AtomicReference<@Nullable StoreException> failure = new AtomicReference<>();
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile Consumer<Boolean> leadershipListener = leads -> {};
@@ -104,5 +105,10 @@ final class GroupState implements GroupEvents {
     @Override
     public void onFollowing() {
         nextLeader.complete(null);
+    }
+
+    @Override
+    public MemberTerms terms() {
+        return terms;
     }
 }

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -63,6 +64,10 @@ public final class RaftGroup implements ConsensusGroup {
             new Batching<>(ENTRY, ENTRIES_UNDER_WAY, RaftProposal::weight, this::append);
     private final UnattendedProposals unattended;
     private final ReadRounds reads;
+
+    /** JRaft shows its commit index only to reads. The witness confirms the leader, so their safety does not rest on the lease. */
+    private final ReadRounds witnessedReads;
+
     private final Consumer<RaftGroup> onClose;
 
     /** @param onClose called once, when this has been closed */
@@ -82,7 +87,8 @@ public final class RaftGroup implements ConsensusGroup {
         this.background = member.background();
         this.connections = new RaftConnections(node);
         this.unattended = new UnattendedProposals(options.patience());
-        this.reads = new ReadRounds(node);
+        this.reads = new ReadRounds(node, node.getRaftOptions().getReadOnlyOptions());
+        this.witnessedReads = new ReadRounds(node, ReadOnlyOption.ReadOnlyLeaseBased);
         this.onClose = onClose;
         state.onLogGrown(() -> node.snapshot(status -> state.snapshotTaken()));
         state.onHalted(this::giveUpLeadership);
@@ -146,6 +152,7 @@ public final class RaftGroup implements ConsensusGroup {
     public void tend() {
         unattended.tick();
         reads.tick();
+        witnessedReads.tick();
         if (!state.isClosed()) {
             connections.mend();
         }
@@ -311,7 +318,26 @@ public final class RaftGroup implements ConsensusGroup {
     @Override
     public Pending<@Nullable Void> beginReadBarrier() {
         checkOpen();
-        return Pending.from(reads.join()).map(status -> {
+        return passed(reads);
+    }
+
+    @Override
+    public long witnessTerm() {
+        return options.leaseReads() == null ? state.terms().witnessTerm() : 0;
+    }
+
+    @Override
+    public Pending<@Nullable Void> beginWitnessedBarrier(HostAndPort witness, long term) {
+        checkOpen();
+        if (!state.terms().isConfirmed(node, PeerIds.of(witness), term)) {
+            return Pending.refused();
+        }
+        // A follower may have applied and shown an entry that this member has yet to apply.
+        return node.getLastLogIndex() <= node.getLastAppliedLogIndex() ? Pending.of(null) : passed(witnessedReads);
+    }
+
+    private Pending<@Nullable Void> passed(ReadRounds rounds) {
+        return Pending.from(rounds.join()).map(status -> {
             check(status);
             return null;
         });

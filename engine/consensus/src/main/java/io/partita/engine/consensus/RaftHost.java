@@ -165,7 +165,7 @@ public final class RaftHost implements Consensus, AutoCloseable {
         NodeOptions settings = RaftSettings.of(options, founders);
         settings.setFsm(new ReplicaMachine(
                 member.identity().group(), directory.store(), snapshots, member.background(), state));
-        settings.setServiceFactory(new RaftStorage(directory.log(), state::onHalt));
+        settings.setServiceFactory(new RaftStorage(directory.log(), state::onHalt, state.terms()::stored));
         settings.setLogUri("log");
         settings.setRaftMetaUri("log");
         settings.setSnapshotUri(directory.snapshots().toString());

@@ -12,15 +12,18 @@ import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedStore;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Where JRaft keeps what is durable of a group: log and votes in a store of ours, snapshots in files. */
 final class RaftStorage implements JRaftServiceFactory {
     private final OrderedStore log;
     private final Consumer<StoreException> onFailure;
+    private final LongConsumer onTerm;
 
-    RaftStorage(OrderedStore log, Consumer<StoreException> onFailure) {
+    RaftStorage(OrderedStore log, Consumer<StoreException> onFailure, LongConsumer onTerm) {
         this.log = log;
         this.onFailure = onFailure;
+        this.onTerm = onTerm;
     }
 
     @Override
@@ -30,7 +33,7 @@ final class RaftStorage implements JRaftServiceFactory {
 
     @Override
     public RaftMetaStorage createRaftMetaStorage(String location, RaftOptions options) {
-        return new RaftVotes(log, onFailure);
+        return new RaftVotes(log, onFailure, onTerm);
     }
 
     @Override

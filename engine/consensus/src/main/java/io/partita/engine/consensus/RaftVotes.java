@@ -13,6 +13,7 @@ import io.partita.engine.storage.WriteBatch;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class RaftVotes implements RaftMetaStorage {
     private final OrderedStore store;
     private final Consumer<StoreException> onFailure;
+    private final LongConsumer onTerm;
     private @Nullable NodeImpl node;
     private long term;
     private PeerId votedFor = PeerId.emptyPeer();
 
-    RaftVotes(OrderedStore store, Consumer<StoreException> onFailure) {
+    RaftVotes(OrderedStore store, Consumer<StoreException> onFailure, LongConsumer onTerm) {
         this.store = store;
         this.onFailure = onFailure;
+        this.onTerm = onTerm;
     }
 
     @Override
@@ -39,6 +42,7 @@ final class RaftVotes implements RaftMetaStorage {
             if (row != null) {
                 ByteBuffer bytes = ByteBuffer.wrap(row);
                 term = bytes.getLong();
+                onTerm.accept(term);
                 String peer = StandardCharsets.UTF_8.decode(bytes).toString();
                 if (!peer.isEmpty() && !votedFor.parse(peer)) {
                     throw GroupFailures.damagedLog("the vote cannot be read");
@@ -94,6 +98,7 @@ final class RaftVotes implements RaftMetaStorage {
             return false;
         }
         term = newTerm;
+        onTerm.accept(term);
         votedFor = peer.copy();
         return true;
     }

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.error.RaftError;
+import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -21,11 +22,13 @@ final class ReadRounds {
     private static final int PATIENCE_TICKS = 3;
 
     private final Node node;
+    private final ReadOnlyOption option;
     private @Nullable Round underWay;
     private @Nullable Round next;
 
-    ReadRounds(Node node) {
+    ReadRounds(Node node, ReadOnlyOption option) {
         this.node = node;
+        this.option = option;
     }
 
     /** One request. */
@@ -65,7 +68,7 @@ final class ReadRounds {
 
     private void ask(Round round) {
         try {
-            node.readIndex(NO_CONTEXT, round);
+            node.readIndex(option, NO_CONTEXT, round);
         } catch (IllegalStateException closed) {
             end(round, new Status(RaftError.ENODESHUTDOWN, "the member is closed"));
         }

@@ -120,6 +120,7 @@ final class ReplicaMachine implements StateMachine {
 
     @Override
     public void onLeaderStart(long term) {
+        events.terms().leads(term);
         events.onLeadership(true);
     }
 
@@ -146,7 +147,7 @@ final class ReplicaMachine implements StateMachine {
 
     @Override
     public void onConfigurationCommitted(Configuration members) {
-        // Callers ask the member for the other members when they need them.
+        events.terms().committed(members.listPeers());
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,58 @@ class ThreeMembersTest {
             for (int node = 0; node < 3; node++) {
                 checkFilled(cluster, node, 50);
             }
+        }
+    }
+
+    @Test
+    void onlyAnotherMemberOfItsTermConfirmsALeader() {
+        try (LocalCluster cluster = LocalCluster.started(directory, 3)) {
+            cluster.apply(Rows.createTable());
+            // An election may come between any two steps on a busy machine.
+            LocalCluster.awaitTrue("a follower confirms the leader", () -> {
+                int leader = cluster.leader();
+                int follower = (leader + 1) % 3;
+                long term = cluster.group(follower).witnessTerm();
+                if (!confirms(cluster.group(leader), cluster.peer(follower), term)) {
+                    return false;
+                }
+                assertThat(confirms(cluster.group(leader), cluster.peer(follower), term + 1_000))
+                        .isFalse();
+                assertThat(confirms(cluster.group(leader), cluster.peer(leader), term))
+                        .isFalse();
+                assertThat(confirms(cluster.group(leader), new HostAndPort("stranger", 1), term))
+                        .isFalse();
+                assertThat(confirms(cluster.group(follower), cluster.peer(leader), term))
+                        .isFalse();
+                return true;
+            });
+
+            // Of four members, two are no majority.
+            cluster.start(3);
+            LocalCluster.awaitTrue("the fourth member is added", () -> {
+                try {
+                    cluster.group(cluster.leader())
+                            .replaceMembers(Set.of(cluster.peer(0), cluster.peer(1), cluster.peer(2), cluster.peer(3)));
+                    return true;
+                } catch (StoreException ofAnElection) {
+                    return false;
+                }
+            });
+            int leader = cluster.leader();
+            assertThat(confirms(
+                            cluster.group(leader),
+                            cluster.peer((leader + 1) % 3),
+                            cluster.group(leader).witnessTerm()))
+                    .isFalse();
+        }
+    }
+
+    private static boolean confirms(RaftGroup member, HostAndPort witness, long term) {
+        try {
+            member.beginWitnessedBarrier(witness, term).get();
+            return true;
+        } catch (StoreException refused) {
+            return false;
         }
     }
 

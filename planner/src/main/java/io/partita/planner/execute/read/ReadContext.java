@@ -1,6 +1,7 @@
 package io.partita.planner.execute.read;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -52,6 +53,12 @@ public record ReadContext(
     /** The same in another state. */
     public ReadContext in(ReadState other) {
         return new ReadContext(store, workers, arguments, execution, scans, isOfWrite, other);
+    }
+
+    /** The same for an optimistic attempt, whose scans count from the start. */
+    ReadContext inAttempt(Snapshot attempt) {
+        return new ReadContext(
+                store, workers, arguments, execution, scans.afresh(), isOfWrite, ReadState.ofAttempt(attempt));
     }
 
     SessionOptions options() {

@@ -9,9 +9,11 @@ import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.PlanAccesses;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Which state of the store the reads of one run of a plan see. Safe for any number of threads. */
@@ -20,8 +22,18 @@ public final class ReadState implements AutoCloseable {
     /** Each request reads what is committed then. */
     public static final ReadState CURRENT = new ReadState(null, Use.NEVER);
 
+    /** A scan of a table with more items belongs to a report, which can afford a snapshot. */
+    private static final long SMALL_TABLE = 1_000;
+
     private final @Nullable SharedSnapshot snapshot;
     private final Use use;
+
+    /** The state of an optimistic attempt, or null. */
+    private final @Nullable Snapshot attempt;
+
+    /** The store at which the run is first tried without a snapshot, or null. */
+    private final @Nullable ItemStore optimistic;
+
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     private enum Use {
@@ -35,8 +47,19 @@ public final class ReadState implements AutoCloseable {
     }
 
     private ReadState(@Nullable SharedSnapshot snapshot, Use use) {
+        this(snapshot, use, null, null);
+    }
+
+    private ReadState(
+            @Nullable SharedSnapshot snapshot, Use use, @Nullable Snapshot attempt, @Nullable ItemStore optimistic) {
         this.snapshot = snapshot;
         this.use = use;
+        this.attempt = attempt;
+        this.optimistic = optimistic;
+    }
+
+    static ReadState ofAttempt(Snapshot attempt) {
+        return new ReadState(null, Use.NEVER, attempt, null);
     }
 
     /** The snapshot of a transaction, of which the statement becomes a user. */
@@ -45,14 +68,34 @@ public final class ReadState implements AutoCloseable {
     }
 
     /** A state of the statement's own. */
-    public static ReadState ofStatement(ItemStore store, PlanAccesses accesses, Duration maxAge) {
+    public static ReadState ofStatement(ItemStore store, PlanAccesses accesses, TransactionOptions options) {
         List<TableAccess> all = accesses.all();
         if (all.isEmpty() || (accesses.isSingle() && all.get(0).path() instanceof AccessPath.KeyLookup)) {
             return CURRENT;
         }
+        boolean isCluster = store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
+        // The state of a request's own may need a pause.
+        boolean mayPause = options.pausesWrites() || !isCluster;
+        Duration age = options.snapshotAge();
         return new ReadState(
-                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), maxAge)),
-                accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS);
+                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age, age, mayPause)),
+                accesses.isSingle() && mayPause ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
+                null,
+                isCluster && all.stream().noneMatch(ReadState::isLongScan) ? store : null);
+    }
+
+    private static boolean isLongScan(TableAccess access) {
+        return access.path() instanceof AccessPath.SegmentedScan scan
+                && scan.table().description().size().items() > SMALL_TABLE;
+    }
+
+    /** Whether an {@link OptimisticRun} may spare the statement its snapshot. */
+    public boolean isOptimistic() {
+        return optimistic != null;
+    }
+
+    <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return optimistic == null ? null : optimistic.readOptimistically(reading);
     }
 
     /** Whether accesses have to see one state. In a cluster, eventually consistent reads of document tables keep their speed instead. */
@@ -73,7 +116,7 @@ public final class ReadState implements AutoCloseable {
     /** The snapshot of a request, or null for the current state. */
     @Nullable
     Snapshot snapshot() {
-        return snapshot == null || use == Use.NEVER ? null : snapshot.get();
+        return snapshot == null || use == Use.NEVER ? attempt : snapshot.get();
     }
 
     /** Whether a request that may be the only one of its access can read a state of its own. */

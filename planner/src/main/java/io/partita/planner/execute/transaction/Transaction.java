@@ -138,7 +138,7 @@ public final class Transaction {
         limit = options.limit(store.capabilities());
         checksRanges = !options.hasAmazonLimits();
         if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
-            snapshot = new TransactionSnapshot(store, options.snapshotAge());
+            snapshot = new TransactionSnapshot(store, options.snapshotAge(), options.pausesWrites() || checksReads());
         }
         return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
     }

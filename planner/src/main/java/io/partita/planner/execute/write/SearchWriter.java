@@ -2,13 +2,16 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.execute.read.Cursor;
 import io.partita.planner.execute.read.Demand;
+import io.partita.planner.execute.read.OptimisticRun;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.read.TableReader;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Search;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +59,7 @@ final class SearchWriter {
 
     Written execute() {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
-            try (Cursor<Item> found = TableReader.open(search.access(), context, Demand.ALL)) {
+            try (Cursor<Item> found = find()) {
                 if (search.allFirst() || context.scans().mayBeStopped()) {
                     CollectedRows.forEach(
                             () -> nextRow(found), chunks.memory(), row -> write(CollectedRows.item(row), chunks));
@@ -70,6 +73,12 @@ final class SearchWriter {
                 throw chunks.halfWay(failure, again);
             }
         }
+    }
+
+    private Cursor<Item> find() {
+        Function<ReadContext, Cursor<Item>> opening = in -> TableReader.open(search.access(), in, Demand.ALL);
+        Cursor<Item> confirmed = OptimisticRun.of(context, opening, HeapSize::of);
+        return confirmed == null ? opening.apply(context) : confirmed;
     }
 
     private static @Nullable AttributeValue nextRow(Cursor<Item> found) {

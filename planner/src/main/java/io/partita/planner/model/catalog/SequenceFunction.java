@@ -101,6 +101,9 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
         if (!values.stream().allMatch(Truth::isKnown)) {
             return AttributeValue.nullValue();
         }
+        if (arguments.execution() != null) {
+            arguments.execution().beforeEffect();
+        }
         DrawnNumbers drawn = arguments.execution() == null
                 ? new DrawnNumbers()
                 : arguments.execution().drawn();

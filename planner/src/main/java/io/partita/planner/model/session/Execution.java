@@ -41,6 +41,7 @@ public final class Execution extends CallLimit {
 
     private @Nullable Execution parent;
     private volatile boolean cancelled;
+    private volatile boolean isOnTrial;
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
     private Map<String, String> settings = Map.of();
@@ -119,6 +120,7 @@ public final class Execution extends CallLimit {
     }
 
     public @Nullable AdvisoryLocks advisoryLocks() {
+        beforeEffect();
         return advisoryLocks;
     }
 
@@ -165,6 +167,37 @@ public final class Execution extends CallLimit {
         return deadline.hasPassed()
                 ? new QueryException(QueryErrorCode.TIMED_OUT, "the statement took longer than its time-out")
                 : null;
+    }
+
+    /** Begins a run that may be discarded. It lasts until {@link #endTrial}. Running the result takes back its costs and warnings. */
+    public Runnable beginTrial() {
+        isOnTrial = true;
+        Tally before = tally.get();
+        Set<Object> warned;
+        synchronized (warnings) {
+            warned = Set.copyOf(warnings.keySet());
+        }
+        return () -> {
+            tally.set(before);
+            synchronized (warnings) {
+                warnings.keySet().retainAll(warned);
+            }
+        };
+    }
+
+    public void endTrial() {
+        isOnTrial = false;
+    }
+
+    /**
+     * Called before a query does what must not be repeated or may never end.
+     *
+     * @throws QueryException CANCELLED during a trial, which then gives way to an ordinary run
+     */
+    public void beforeEffect() {
+        if (isOnTrial) {
+            throw new QueryException(QueryErrorCode.CANCELLED, "the query cannot be run on trial");
+        }
     }
 
     /** Adds one request. */

@@ -26,6 +26,7 @@ enum BenchmarkSection {
     APPLICATION,
     CLUSTER,
     READS,
+    LOOKUPS,
     GROWTH,
     SPLITS,
     REPLACEMENT,
@@ -83,6 +84,7 @@ enum BenchmarkSection {
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
+            case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));
             case GROWTH -> new Growth(settings, report, directory.resolve("growth")).run();
             case SPLITS -> new Splits(report, directory.resolve("splits")).run();
             case REPLACEMENT -> new Replacement(report, directory.resolve("replacement")).run();

@@ -92,6 +92,11 @@ final class ServerComparison {
         }
     }
 
+    /** One database that runs already, for a section that only loads it here. */
+    static ServerComparison of(Settings settings, Report report, String name, Callable<Connection> connecting) {
+        return new ServerComparison(settings, report, List.of(new Server(name, connecting)));
+    }
+
     private static Server signed(String name, String url, Path directory) throws IOException {
         Properties key = new Properties();
         key.load(new StringReader(Files.readString(directory.resolve("signed/credentials/admin.env"))
@@ -134,7 +139,7 @@ final class ServerComparison {
                     }
                 }
                 loadNanos.merge(server, System.nanoTime() - begin, Long::sum);
-                if (server.equals(servers.get(0))) {
+                if (server.name.equals("PostgreSQL")) {
                     statement.execute("VACUUM ANALYZE");
                 }
             }

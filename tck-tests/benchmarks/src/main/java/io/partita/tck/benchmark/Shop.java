@@ -17,11 +17,22 @@ import java.util.function.Function;
 /** The statements of an application: a shop with buyers, goods, sales and their lines. A failed transaction is not repeated. */
 final class Shop implements ServerComparison.Section {
     private static final int SALES = 50_000;
-    private static final int BUYERS = SALES / 10;
+    static final int BUYERS = SALES / 10;
     private static final int GOODS = 1_000;
     private static final String ADD_SALE = "INSERT INTO sales VALUES (?, ?, ?)";
     private static final String LOWER_STOCK = "UPDATE goods SET stock = stock - 1 WHERE id = ?";
     private static final String ADD_LINE = "INSERT INTO sale_lines VALUES (?, ?, ?, 1)";
+
+    static final ServerComparison.Work BY_KEY =
+            query("SELECT buyer, placed FROM sales WHERE id = ?", random -> List.of(random.nextInt(SALES)));
+    static final ServerComparison.Work BY_MAIL =
+            query("SELECT id, name FROM buyers WHERE mail = ?", random -> List.of(mail(random.nextInt(BUYERS))));
+    static final ServerComparison.Work BY_BUYER =
+            query("SELECT id, placed FROM sales WHERE buyer = ?", random -> List.of(random.nextInt(BUYERS)));
+    static final ServerComparison.Work JOINED = query("""
+            SELECT s.placed, b.name, l.amount, g.name FROM sales s JOIN buyers b ON b.id = s.buyer
+            JOIN sale_lines l ON l.sale = s.id JOIN goods g ON g.id = l.good WHERE s.id = ?
+            """, random -> List.of(random.nextInt(SALES)));
 
     private final Report report;
     private final AtomicInteger lastSale = new AtomicInteger(SALES);
@@ -37,19 +48,10 @@ final class Shop implements ServerComparison.Section {
     public void run(ServerComparison servers) throws Exception {
         load(servers);
         servers.reportLoads("loading the shop, cold");
-        servers.compare(
-                "by key",
-                query("SELECT buyer, placed FROM sales WHERE id = ?", random -> List.of(random.nextInt(SALES))));
-        servers.compare(
-                "by a unique column",
-                query("SELECT id, name FROM buyers WHERE mail = ?", random -> List.of(mail(random.nextInt(BUYERS)))));
-        servers.compare(
-                "ten sales of a buyer",
-                query("SELECT id, placed FROM sales WHERE buyer = ?", random -> List.of(random.nextInt(BUYERS))));
-        servers.compare("a sale with its buyer, lines and goods", query("""
-            SELECT s.placed, b.name, l.amount, g.name FROM sales s JOIN buyers b ON b.id = s.buyer
-            JOIN sale_lines l ON l.sale = s.id JOIN goods g ON g.id = l.good WHERE s.id = ?
-            """, random -> List.of(random.nextInt(SALES))));
+        servers.compare("by key", BY_KEY);
+        servers.compare("by a unique column", BY_MAIL);
+        servers.compare("ten sales of a buyer", BY_BUYER);
+        servers.compare("a sale with its buyer, lines and goods", JOINED);
         servers.compare(
                 "the newest twenty",
                 query("SELECT id, buyer FROM sales ORDER BY placed DESC LIMIT 20", random -> List.of()));
@@ -66,7 +68,7 @@ final class Shop implements ServerComparison.Section {
         servers.reportLoads("loading the shop, warm");
     }
 
-    private static void load(ServerComparison servers) throws Exception {
+    static void load(ServerComparison servers) throws Exception {
         servers.load(
                 List.of("CREATE TABLE buyers (id INT PRIMARY KEY, mail VARCHAR(80) NOT NULL UNIQUE, name VARCHAR(80))"),
                 "INSERT INTO buyers VALUES (?, ?, ?)",

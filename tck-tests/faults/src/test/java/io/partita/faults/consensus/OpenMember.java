@@ -27,6 +27,7 @@ final class OpenMember implements ConsensusGroup {
     private final SimulatedSet set;
     private final Member member;
     private final Scheduler scheduler;
+    private final SimulatedGroup sound;
     private final ReplicationGroup log;
     private final Runnable beforeProposing;
 
@@ -35,7 +36,7 @@ final class OpenMember implements ConsensusGroup {
         this.member = member;
         this.scheduler = set.network().scheduler();
         this.beforeProposing = beforeProposing;
-        ReplicationGroup sound = new SimulatedGroup(set, member);
+        this.sound = new SimulatedGroup(set, member);
         this.log = set.defect() == Defect.NONE ? sound : new BelowStamps(sound, set.defect(), this::replica);
         member.open();
         member.onLeadership(leads -> {
@@ -67,6 +68,21 @@ final class OpenMember implements ConsensusGroup {
     @Override
     public Pending<@Nullable Void> beginReadBarrier() {
         return log.beginReadBarrier();
+    }
+
+    @Override
+    public long witnessTerm() {
+        return set.majority() > 1 ? member.term() : 0;
+    }
+
+    @Override
+    public Pending<@Nullable Void> beginWitnessedBarrier(HostAndPort witness, long term) {
+        int site = Network.site(witness);
+        boolean isMajority =
+                set.majority() == 2 && site != member.site() && set.voters().containsAll(List.of(site, member.site()));
+        return isMajority && member.knowsCommit() && term == member.term()
+                ? sound.inTime(member.applied(member.commit()))
+                : Pending.refused();
     }
 
     @Override

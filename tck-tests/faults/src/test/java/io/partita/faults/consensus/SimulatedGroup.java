@@ -89,7 +89,11 @@ final class SimulatedGroup implements ReplicationGroup {
 
     @Override
     public Pending<@Nullable Void> beginReadBarrier() {
-        CompletableFuture<?> passed = barrier();
+        return inTime(barrier());
+    }
+
+    /** A barrier that fails unless it is passed in time. */
+    Pending<@Nullable Void> inTime(CompletableFuture<?> passed) {
         CompletableFuture<@Nullable Void> end = new CompletableFuture<>();
         CompletableFuture<?> unused = passed.thenRun(() -> end.complete(null));
         scheduler().after(PATIENCE, "the end of patience", () -> end.complete(null));

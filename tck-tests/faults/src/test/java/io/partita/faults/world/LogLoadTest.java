@@ -57,15 +57,22 @@ final class LogLoadTest {
 
     /** A cluster that has come to rest, with one table. */
     static WorldCluster withAccounts(Scheduler scheduler, int nodes) {
+        WorldCluster cluster = atRest(scheduler, Defect.NONE, nodes, PARTITIONS);
+        new Asking<>(cluster, cluster.anySite(), node -> node.store().createTable(ACCOUNTS)).answer();
+        return cluster;
+    }
+
+    /** A cluster that has come to rest, without tables. */
+    static WorldCluster atRest(Scheduler scheduler, Defect defect, int nodes, int partitions) {
         WorldCluster cluster = new WorldCluster(
-                scheduler, Defect.NONE, nodes, NodeOptions.of(WorldCluster.NAME).withPartitionsPerTable(PARTITIONS));
+                scheduler, defect, nodes, NodeOptions.of(WorldCluster.NAME).withPartitionsPerTable(partitions));
         for (int second = 0; !isSpread(cluster.state(), nodes); second++) {
             assertThat(second)
                     .as(() -> "seconds until tokens are spread in " + cluster)
                     .isLessThan(60);
             scheduler.pause(Duration.ofSeconds(1));
         }
-        new Asking<>(cluster, cluster.anySite(), node -> node.store().createTable(ACCOUNTS)).answer();
+
         return cluster;
     }
 

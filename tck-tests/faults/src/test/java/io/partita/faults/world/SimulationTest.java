@@ -41,6 +41,7 @@ final class SimulationTest {
                         "deleted replica",
                         "election",
                         "handover",
+                        "optimistic read",
                         "orderly stop",
                         "replaced node",
                         "filled index",

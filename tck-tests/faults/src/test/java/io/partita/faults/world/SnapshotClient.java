@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,7 +32,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads all lists in a snapshot: by a scan, in a global index, or by their keys. Each request goes to any node, some after a pause. */
+/** Reads all lists in a snapshot or optimistically: by a scan, in a global index, or by their keys. Each request goes to any node, some after a pause. */
 final class SnapshotClient {
 
     private static final Duration AGE = Duration.ofSeconds(20);
@@ -55,20 +56,18 @@ final class SnapshotClient {
      */
     void read(boolean needsPages, BiConsumer<Map<String, List<Integer>>, RangeReads> then) {
         int way = random.nextInt(needsPages ? 3 : 6);
+        if (way > 3 && random.nextBoolean()) {
+            readOptimistically(then);
+            return;
+        }
         Snapshot snapshot = null;
         try {
             Set<String> indexes = way == 0 ? Set.of(Schema.BY_GROUP) : Set.of();
             snapshot = way > 3
                     ? Snapshot.OF_REQUEST
                     : ask(store -> store.openSnapshot(new SnapshotRequest(Map.of(Schema.TABLE, indexes), AGE)));
-            Reading reading = new Reading(snapshot);
-            switch (way) {
-                case 0 -> reading.query(Schema.BY_GROUP, ListItems.GROUP, 1 + random.nextInt(ListItems.COUNT));
-                case 1 -> reading.scan();
-                case 2 -> ListItems.names().forEach(list -> reading.query(null, AttributeValue.of(list), 0));
-                case 5 -> reading.query(Schema.BY_GROUP, ListItems.GROUP, 0);
-                default -> reading.getAll();
-            }
+            Reading reading = new Reading(snapshot, null);
+            reading.read(way);
             then.accept(reading.lists, new RangeReads(snapshot, reading.queries, reading.scans));
         } catch (StoreException failure) {
             checkIsOfAFault(failure);
@@ -76,6 +75,25 @@ final class SnapshotClient {
         // Some clients die with their snapshot.
         if (snapshot != null && way <= 3 && random.nextInt(10) > 0) {
             release(snapshot);
+        }
+    }
+
+    /** Reads in several steps at one node, as a statement in a session does. */
+    private void readOptimistically(BiConsumer<Map<String, List<Integer>>, RangeReads> then) {
+        int way = random.nextInt(4);
+        try {
+            Optional<Reading> confirmed = ask(store -> Optional.ofNullable(store.readOptimistically(state -> {
+                Reading reading = new Reading(state, store);
+                reading.read(way);
+                return reading;
+            })));
+            cluster.network()
+                    .scheduler()
+                    .note(confirmed.isPresent() ? "optimistic read" : "overtaken read", "way " + way);
+            confirmed.ifPresent(reading ->
+                    then.accept(reading.lists, new RangeReads(reading.snapshot, reading.queries, reading.scans)));
+        } catch (StoreException failure) {
+            checkIsOfAFault(failure);
         }
     }
 
@@ -118,13 +136,30 @@ final class SnapshotClient {
     private final class Reading {
 
         private final Snapshot snapshot;
+        private final @Nullable ItemStore node;
         private final Map<String, List<Integer>> lists = new TreeMap<>();
         private final List<QueryRequest> queries = new ArrayList<>();
         private final List<ScanRequest> scans = new ArrayList<>();
 
-        Reading(Snapshot snapshot) {
+        /** @param node the store that takes all requests, or null if each goes to any node */
+        Reading(Snapshot snapshot, @Nullable ItemStore node) {
+            this.node = node;
             this.snapshot = snapshot;
             ListItems.names().forEach(list -> lists.put(list, List.of()));
+        }
+
+        void read(int way) {
+            switch (way) {
+                case 0 -> query(Schema.BY_GROUP, ListItems.GROUP, 1 + random.nextInt(ListItems.COUNT));
+                case 1 -> scan();
+                case 2 -> ListItems.names().forEach(list -> query(null, AttributeValue.of(list), 0));
+                case 5 -> query(Schema.BY_GROUP, ListItems.GROUP, 0);
+                default -> getAll();
+            }
+        }
+
+        private <T> T ask(Function<ItemStore, T> operation) {
+            return node == null ? SnapshotClient.this.ask(operation) : operation.apply(node);
         }
 
         void query(@Nullable String index, AttributeValue partition, int limit) {

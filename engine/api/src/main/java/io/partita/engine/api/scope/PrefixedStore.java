@@ -40,6 +40,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,6 +104,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public Snapshot openSnapshot(SnapshotRequest request) {
         return store.openSnapshot(prefix.stored(request));
+    }
+
+    @Override
+    public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return store.readOptimistically(reading);
     }
 
     @Override

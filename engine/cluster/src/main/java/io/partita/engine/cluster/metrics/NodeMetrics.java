@@ -85,6 +85,11 @@ public final class NodeMetrics {
                 SET,
                 figures::views);
         family(
+                "partita_writes_paused_total",
+                "Writes that have waited at this leader for the opening of a snapshot.",
+                SET,
+                figures::pausedWrites);
+        family(
                 "partita_closed_time_lag_seconds",
                 "How far the closed time of the replica set is behind the clock of this node.",
                 SET,

@@ -2,18 +2,23 @@ package io.partita.engine.cluster.node;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.cluster.administration.Metadata;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.cluster.move.MoveSource;
 import io.partita.engine.cluster.move.OutgoingMoves;
 import io.partita.engine.cluster.node.NodeOptions.IndexWaits;
 import io.partita.engine.cluster.pause.PausingGroup;
+import io.partita.engine.cluster.replicaset.Waiting;
+import io.partita.engine.cluster.replicaset.WitnessedGroup;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
@@ -25,12 +30,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This process's replica of a set. While it leads, it takes the changes of the set into global indexes, and sends partitions to other sets
  * that are to go there.
  */
-final class HostedReplica implements AutoCloseable {
+final class HostedReplica implements WitnessedGroup.Leader, AutoCloseable {
     /** How far the time of a set without writes falls behind before its leader closes a later one. */
     private static final long IDLE_MICROS = TimeUnit.SECONDS.toMicros(2);
 
@@ -42,7 +48,9 @@ final class HostedReplica implements AutoCloseable {
     private final ScheduledExecutorService sending;
     private final IndexMaintenance indexes;
     private final OutgoingMoves moves;
-    private final ReplicaSet set;
+    private final LocalReplicaSet set;
+    private final Metadata metadata;
+    private final Waiting waiting;
     private final LongAdder leaderships = new LongAdder();
     private boolean leading;
 
@@ -68,8 +76,10 @@ final class HostedReplica implements AutoCloseable {
         this.views = new HeldViews(nanoTime, () -> {});
         this.writes = new PausingGroup(
                 new StampingGroup(group, stamps), scheduler.newExecutor("pauses-" + id), scheduler, nanoTime);
+        this.metadata = parts.metadata();
+        this.waiting = scheduler;
         this.set = new LocalReplicaSet(
-                writes,
+                new WitnessedGroup(writes, this, () -> parts.sets().remote(id), scheduler),
                 group::readable,
                 indexes,
                 new DemandMeter(nanoTime, parts.environment().random().samples()),
@@ -126,6 +136,36 @@ final class HostedReplica implements AutoCloseable {
                 return;
             }
         }
+    }
+
+    /** The term in which this replica witnesses reads; 0 while a node may not know witnesses. */
+    long witnessTerm() {
+        return metadata.state().featureLevel() < FeatureLevel.ORDERED_KEYS ? 0 : group.witnessTerm();
+    }
+
+    @Override
+    public boolean needsWitness() {
+        return witnessTerm() > 0 && group.isLeader();
+    }
+
+    @Override
+    public Pending<@Nullable Void> beginBarrier(HostAndPort witness, long term) {
+        return group.beginWitnessedBarrier(NodeIdentity.peer(witness), term);
+    }
+
+    /** The set for a read that another member has witnessed, or null if the read needs a barrier of its own. */
+    @Nullable
+    ReplicaSet witnessed(HostAndPort member, long term) {
+        try {
+            waiting.await(beginBarrier(member, term));
+            return set.afterBarrier();
+        } catch (StoreException unconfirmed) {
+            return null;
+        }
+    }
+
+    long pausedWrites() {
+        return writes.pausedWrites();
     }
 
     int views() {

@@ -125,6 +125,18 @@ final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
     }
 
     @Override
+    public long witnessTerm(int id) {
+        HostedReplica hosted = groups.get(id);
+        return hosted == null ? 0 : hosted.witnessTerm();
+    }
+
+    @Override
+    public @Nullable ReplicaSet witnessed(int id, HostAndPort member, long term) {
+        HostedReplica hosted = groups.get(id);
+        return hosted == null ? null : hosted.witnessed(member, term);
+    }
+
+    @Override
     public void close() {
         List.copyOf(groups.values()).forEach(HostedReplica::close);
     }

@@ -56,6 +56,11 @@ public final class NodeFigures {
         return seconds;
     }
 
+    /** How many writes have waited for the opening of a snapshot in each of its sets. */
+    public Map<Integer, Long> pausedWrites() {
+        return hosted.each(HostedReplica::pausedWrites);
+    }
+
     /** How many views for snapshots it holds of each of its sets. */
     public Map<Integer, Long> views() {
         return hosted.each(HostedReplica::views);

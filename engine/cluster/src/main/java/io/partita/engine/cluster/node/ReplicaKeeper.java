@@ -15,7 +15,6 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.Work;
-import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +47,7 @@ final class ReplicaKeeper {
      * @param rate how fast this process sends what partitions hold that move
      */
     record Parts(
-            ReplicaSets sets,
+            ClusterReplicaSets sets,
             Consumer<CatalogCommand> changes,
             Metadata metadata,
             NodeOptions options,

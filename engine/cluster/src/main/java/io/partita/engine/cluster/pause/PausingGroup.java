@@ -46,6 +46,7 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
     private final List<RangePause> active = new ArrayList<>();
     private final List<RangePause> queued = new ArrayList<>();
     private List<HeldWrite> held = new ArrayList<>();
+    private long pausedWrites;
 
     /** Lets writes pass without the monitor while no pause is active. */
     private volatile boolean isPaused;
@@ -101,6 +102,11 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
         return pause;
     }
 
+    /** How many commands have waited for a pause. */
+    public synchronized long pausedWrites() {
+        return pausedWrites;
+    }
+
     /** Changes the pauses, and then starts the writes and pauses whose turn has come. */
     private void change(BooleanSupplier hasChanged) {
         List<HeldWrite> free;
@@ -152,6 +158,7 @@ public final class PausingGroup implements ReplicationGroup, WritePauses {
             synchronized (this) {
                 if (isCovered(write)) {
                     held.add(write);
+                    pausedWrites += commands.size();
                     return write.results();
                 }
             }

@@ -37,4 +37,14 @@ public interface HostedReplicaSets {
      */
     @Nullable
     HostAndPort leader(int id);
+
+    /** The term in which this process can witness strong reads of a set, or 0 if it cannot. */
+    default long witnessTerm(int id) {
+        return 0;
+    }
+
+    /** Passes the read barrier on the word of another member. Returns the set for the read that follows, or null if that word is not enough. */
+    default @Nullable ReplicaSet witnessed(int id, HostAndPort member, long term) {
+        return null;
+    }
 }

@@ -103,6 +103,19 @@ final class MemberReplicas {
         return heard != null ? heard : caller.hosted().leader(replicaSetId);
     }
 
+    /** This process if it has a replica, and otherwise the leader, as far as it is known. */
+    @Nullable
+    HostAndPort ownOrLeader() {
+        return own() == null ? leader() : caller.address();
+    }
+
+    /** The members in other processes. */
+    List<HostAndPort> others() {
+        return nearestFirst().stream()
+                .filter(member -> !member.equals(caller.address()))
+                .toList();
+    }
+
     /** A member did not do what a leader does. */
     void refused(HostAndPort address) {
         if (address.equals(caller.address())) {

@@ -21,16 +21,20 @@ import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -115,8 +119,40 @@ final class RemoteReplica implements ReplicaSet {
 
     @Override
     public Pending<Long> step(ViewStep step) {
-        return question(new ReplicaSetRequest.StepView(replicaSetId, step))
-                .map(content -> ByteBuffer.wrap(content).getLong());
+        return question(new ReplicaSetRequest.StepView(replicaSetId, step)).map(RemoteReplica::number);
+    }
+
+    @Override
+    public SetReads unchecked(boolean atLeader, LongConsumer position) {
+        return new RemoteReads(
+                replicaSetId,
+                address,
+                read -> question(new ReplicaSetRequest.Unchecked(read)).map(content -> {
+                    position.accept(number(content));
+                    return Arrays.copyOfRange(content, Long.BYTES, content.length);
+                }));
+    }
+
+    @Override
+    public Pending<Long> indexedPosition(int table, boolean catchesUp) {
+        return question(new ReplicaSetRequest.IndexedPosition(replicaSetId, table, catchesUp))
+                .map(RemoteReplica::number);
+    }
+
+    @Override
+    public Pending<Boolean> check(ReadCheck check) {
+        return question(new ReplicaSetRequest.CheckReads(replicaSetId, check)).map(content -> number(content) == 1);
+    }
+
+    /** Asks for the term in which the member witnesses reads, and keeps no thread waiting. */
+    Pending<Long> term(Duration patience) {
+        return caller.messenger()
+                .send(address, ReplicaSetRequestEncoding.encode(new ReplicaSetRequest.Term(replicaSetId)), patience)
+                .map(answer -> number(ReplicaSetAnswer.decode(answer).content().get()));
+    }
+
+    private static long number(byte[] content) {
+        return ByteBuffer.wrap(content).getLong();
     }
 
     @Override
@@ -187,7 +223,15 @@ final class RemoteReplica implements ReplicaSet {
     }
 
     Pending<byte[]> send(ReplicaSetRequest request) {
-        return send(ReplicaSetRequestEncoding.encode(request));
+        long term = needsBarrier(request) ? caller.hosted().witnessTerm(replicaSetId) : 0;
+        return send(ReplicaSetRequestEncoding.encode(
+                term == 0 ? request : new ReplicaSetRequest.Witnessed(caller.address(), term, request)));
+    }
+
+    private static boolean needsBarrier(ReplicaSetRequest request) {
+        return request instanceof ReplicaSetRequest.CheckReads
+                || (request instanceof ReplicaSetRequest.Items items && items.consistent())
+                || (request instanceof ReplicaSetRequest.ReadPage page && page.consistent());
     }
 
     /** @param commands as {@link CommandEncoding} has them */

@@ -19,14 +19,17 @@ import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -111,30 +114,96 @@ public final class RemoteReplicaSet implements ReplicaSet {
         return read(consistent, asked -> members.replica(asked).count(request, consistent));
     }
 
-    /** {@inheritDoc} A view is opened at the known leader at once; only if that fails does the caller search while it waits. */
     @Override
     public Pending<Long> step(ViewStep step) {
-        if (!(step instanceof ViewStep.Open open)) {
-            return views.step(step);
-        }
-        HostAndPort leader = members.leader();
-        Pending<Long> first;
-        try {
-            first = leader == null ? Pending.refused() : views.open(leader, open);
-        } catch (StoreException notLeading) {
-            first = Pending.failed(notLeading);
-        }
-        return first.recover(failure -> {
-            if (!mayBeElsewhere(failure)) {
-                throw failure;
-            }
-            return read(true, asked -> views.open(asked, open).get());
-        });
+        return step instanceof ViewStep.Open open ? ask(true, asked -> views.open(asked, open)) : views.step(step);
     }
 
     @Override
     public SetReads view(long id) {
         return views.view(id);
+    }
+
+    @Override
+    public SetReads unchecked(boolean atLeader, LongConsumer position) {
+        return new SetReads() {
+            @Override
+            public @Nullable Item get(byte[] storageKey, boolean consistent) {
+                return getEach(List.of(storageKey), false).get(0);
+            }
+
+            @Override
+            public List<@Nullable Item> getEach(List<byte[]> storageKeys, boolean consistent) {
+                return begin(reads -> Pending.of(reads.getEach(storageKeys, false)))
+                        .get();
+            }
+
+            @Override
+            public PartialPage read(PageRequest request, boolean consistent) {
+                return beginRead(request, false).get();
+            }
+
+            @Override
+            public Pending<PartialPage> beginRead(PageRequest request, boolean consistent) {
+                return begin(reads -> reads.beginRead(request, false));
+            }
+
+            @Override
+            public OptionalLong count(PageRequest request, boolean consistent) {
+                return begin(reads -> Pending.of(reads.count(request, false))).get();
+            }
+
+            private <T> Pending<T> begin(Function<SetReads, Pending<T>> reading) {
+                return ask(
+                        atLeader, asked -> reading.apply(members.replica(asked).unchecked(atLeader, position)));
+            }
+        };
+    }
+
+    @Override
+    public Pending<Long> indexedPosition(int table, boolean catchesUp) {
+        return ask(
+                catchesUp,
+                asked -> (catchesUp ? members.leading(asked) : members.replica(asked))
+                        .indexedPosition(table, catchesUp));
+    }
+
+    @Override
+    public Pending<Boolean> check(ReadCheck check) {
+        return ask(true, asked -> members.replica(asked).check(check));
+    }
+
+    /**
+     * Asks the known leader at once, or the replica of this process, however far behind it is. Only if that fails does the caller search for the leader
+     * while it waits.
+     */
+    private <T> Pending<T> ask(boolean atLeader, Function<HostAndPort, Pending<T>> asking) {
+        HostAndPort member = atLeader ? members.leader() : members.ownOrLeader();
+        Pending<T> first;
+        try {
+            first = member == null ? Pending.refused() : asking.apply(member);
+        } catch (StoreException refused) {
+            first = Pending.failed(refused);
+        }
+        return first.recover(failure -> {
+            // A replica that lags behind has not heard of everything that is hosted here.
+            if (!mayBeElsewhere(failure) && (atLeader || failure.code() != ErrorCode.MOVED)) {
+                throw failure;
+            }
+            if (member != null) {
+                members.refused(member);
+            }
+            return read(true, asked -> asking.apply(asked).get());
+        });
+    }
+
+    /** The members in other processes. */
+    List<HostAndPort> others() {
+        return members.others();
+    }
+
+    Pending<Long> termOf(HostAndPort member, Duration patience) {
+        return members.remote(member).term(patience);
     }
 
     @Override

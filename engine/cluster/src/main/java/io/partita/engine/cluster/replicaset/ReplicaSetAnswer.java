@@ -74,7 +74,7 @@ record ReplicaSetAnswer(@Nullable HostAndPort leader, long applied, AnswerEncodi
                 leader, applied, (flags & REFUSED) == 0 ? new AnswerEncoding.Given<>(content) : refusal(content));
     }
 
-    private static HostAndPort address(ByteReader reader) {
+    static HostAndPort address(ByteReader reader) {
         String host = reader.readString();
         int port = reader.readVariableInt();
         try {

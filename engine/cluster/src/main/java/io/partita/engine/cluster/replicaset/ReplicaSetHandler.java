@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -134,9 +135,22 @@ public final class ReplicaSetHandler implements MessageHandler {
             if (view.step() instanceof ViewStep.Open) {
                 requireLeading(view);
             }
-            return ByteBuffer.allocate(Long.BYTES)
-                    .putLong(set.step(view.step()).get())
-                    .array();
+            return number(set.step(view.step()).get());
+        } else if (request instanceof ReplicaSetRequest.Unchecked unchecked) {
+            return unchecked(unchecked.read(), set);
+        } else if (request instanceof ReplicaSetRequest.IndexedPosition position) {
+            if (position.catchesUp()) {
+                requireLeading(position);
+            }
+            return number(
+                    set.indexedPosition(position.table(), position.catchesUp()).get());
+        } else if (request instanceof ReplicaSetRequest.CheckReads reads) {
+            return number(set.check(reads.check()).get() ? 1 : 0);
+        } else if (request instanceof ReplicaSetRequest.Witnessed witnessed) {
+            ReplicaSet current = sets.witnessed(witnessed.replicaSetId(), witnessed.member(), witnessed.term());
+            return answer(witnessed.read(), current == null ? set : current);
+        } else if (request instanceof ReplicaSetRequest.Term) {
+            return number(sets.witnessTerm(request.replicaSetId()));
         } else if (request instanceof AwaitIndexes indexes) {
             requireLeading(indexes);
             set.awaitIndexes(indexes.table());
@@ -164,6 +178,20 @@ public final class ReplicaSetHandler implements MessageHandler {
         }
         // Who leads, which every answer says.
         return new byte[0];
+    }
+
+    private static byte[] number(long number) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** The position, and then the answer to the read. */
+    private byte[] unchecked(ReplicaSetRequest request, ReplicaSet set) {
+        AtomicLong position = new AtomicLong();
+        byte[] read = read(request, set.unchecked(false, position::set));
+        return ByteBuffer.allocate(Long.BYTES + read.length)
+                .putLong(position.get())
+                .put(read)
+                .array();
     }
 
     private byte[] read(ReplicaSetRequest request, SetReads set) {

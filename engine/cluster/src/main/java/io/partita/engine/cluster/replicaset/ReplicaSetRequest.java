@@ -1,11 +1,13 @@
 package io.partita.engine.cluster.replicaset;
 
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import java.util.List;
 
@@ -53,6 +55,31 @@ sealed interface ReplicaSetRequest {
             return read.replicaSetId();
         }
     }
+
+    /** For items, a page or a count, and for the position in the log that the replica has reached before it reads. */
+    record Unchecked(ReplicaSetRequest read) implements ReplicaSetRequest {
+        @Override
+        public int replicaSetId() {
+            return read.replicaSetId();
+        }
+    }
+
+    /** For the position up to which the global indexes of a table have its changes. */
+    record IndexedPosition(int replicaSetId, int table, boolean catchesUp) implements ReplicaSetRequest {}
+
+    /** Asks whether optimistic reads are still current. */
+    record CheckReads(int replicaSetId, ReadCheck check) implements ReplicaSetRequest {}
+
+    /** A strong read or a check from a member of the set, with the term that the member had after the read began. */
+    record Witnessed(HostAndPort member, long term, ReplicaSetRequest read) implements ReplicaSetRequest {
+        @Override
+        public int replicaSetId() {
+            return read.replicaSetId();
+        }
+    }
+
+    /** For the term of a member, which makes it the witness of the leader's own reads. */
+    record Term(int replicaSetId) implements ReplicaSetRequest {}
 
     /** For records of a stream. */
     record ReadShard(int replicaSetId, ShardRead read) implements ReplicaSetRequest {}

@@ -18,6 +18,7 @@ import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import java.util.List;
 
 /**
@@ -25,7 +26,7 @@ import java.util.List;
  *
  * <pre>
  * version   1 byte, 0x01
- * kind      1 byte, from 0x5f to 0x6f, which no other requests between processes have
+ * kind      1 byte, from 0x5a to 0x6f, which no other requests between processes have
  * set       its id
  * propose         number of commands; of each its length and bytes
  * rest            ticket
@@ -39,13 +40,22 @@ import java.util.List;
  * locks           length and bytes of the {@link LockRequest}
  * journals        nothing
  * journal         length and bytes of both ends of the range
- * leader          nothing
+ * unchecked       length and bytes of the whole request
+ * indexed position   id of the table; 1 byte: whether to catch up
+ * check           as {@link ReadCheck} has it
+ * witnessed       host, port and term of the member; length and bytes of the whole request
+ * leader, term    nothing
  * </pre>
  */
 final class ReplicaSetRequestEncoding {
     private static final int VERSION = 1;
 
     private static final int FIRST_KIND = 0x60;
+    private static final int TERM = FIRST_KIND - 6;
+    private static final int WITNESSED = FIRST_KIND - 5;
+    private static final int CHECK_READS = FIRST_KIND - 4;
+    private static final int INDEXED_POSITION = FIRST_KIND - 3;
+    private static final int UNCHECKED = FIRST_KIND - 2;
     private static final int STEP_LOCKS = FIRST_KIND - 1;
     private static final int PROPOSE = FIRST_KIND;
     private static final int REST = FIRST_KIND + 1;
@@ -71,7 +81,7 @@ final class ReplicaSetRequestEncoding {
 
     /** Whether some bytes are, by their kind, a request to a set. */
     static boolean isOne(byte[] bytes) {
-        return bytes.length > 1 && bytes[1] >= STEP_LOCKS && bytes[1] <= LAST_KIND;
+        return bytes.length > 1 && bytes[1] >= TERM && bytes[1] <= LAST_KIND;
     }
 
     /**
@@ -122,6 +132,23 @@ final class ReplicaSetRequestEncoding {
             ByteWriter writer = begin(STEP_LOCKS, locks.replicaSetId(), ROOM);
             writer.writeBytes(locks.request().encode());
             return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.Unchecked unchecked) {
+            ByteWriter writer = begin(UNCHECKED, unchecked.replicaSetId(), 0);
+            writer.writeBytes(encode(unchecked.read()));
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.IndexedPosition position) {
+            ByteWriter writer = begin(INDEXED_POSITION, position.replicaSetId(), 0);
+            writer.writeVariable(position.table());
+            writer.writeByte(position.catchesUp() ? 1 : 0);
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.CheckReads reads) {
+            ByteWriter writer = begin(CHECK_READS, reads.replicaSetId(), ROOM);
+            reads.check().write(writer);
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.Witnessed witnessed) {
+            return witnessed(witnessed);
+        } else if (request instanceof ReplicaSetRequest.Term) {
+            return begin(TERM, request.replicaSetId(), 0).toByteArray();
         } else if (request instanceof Sizes sizes) {
             return number(SIZES, request, sizes.table());
         } else if (request instanceof Load load) {
@@ -200,7 +227,15 @@ final class ReplicaSetRequestEncoding {
             case CATCH_UP_INDEXES ->
                 new CatchUpIndexes(replicaSetId, reader.readVariableInt(), reader.readList(HashRange::read));
             case STEP_VIEW -> new ReplicaSetRequest.StepView(replicaSetId, ViewStepEncoding.read(reader));
-            case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), readOfView(reader));
+            case IN_VIEW -> new ReplicaSetRequest.InView(reader.readSignedLong(), innerRead(reader, COUNT));
+            case UNCHECKED -> new ReplicaSetRequest.Unchecked(innerRead(reader, COUNT));
+            case INDEXED_POSITION ->
+                new ReplicaSetRequest.IndexedPosition(replicaSetId, reader.readVariableInt(), reader.readFlag());
+            case CHECK_READS -> new ReplicaSetRequest.CheckReads(replicaSetId, ReadCheck.read(reader));
+            case WITNESSED ->
+                new ReplicaSetRequest.Witnessed(
+                        ReplicaSetAnswer.address(reader), reader.readVariableLong(), innerRead(reader, CHECK_READS));
+            case TERM -> new ReplicaSetRequest.Term(replicaSetId);
             case END_TRANSACTIONS -> new ReplicaSetRequest.EndTransactions(replicaSetId, reader.readVariableInt());
             case READ_SHARD -> new ReplicaSetRequest.ReadShard(replicaSetId, ShardRead.read(reader));
             case JOURNALS -> new ReplicaSetRequest.Journals(replicaSetId);
@@ -214,10 +249,21 @@ final class ReplicaSetRequestEncoding {
         };
     }
 
-    private static ReplicaSetRequest readOfView(ByteReader reader) {
+    private static byte[] witnessed(ReplicaSetRequest.Witnessed request) {
+        byte[] read = encode(request.read());
+        ByteWriter writer = begin(WITNESSED, request.replicaSetId(), read.length);
+        writer.writeString(request.member().host());
+        writer.writeVariable(request.member().port());
+        writer.writeVariable(request.term());
+        writer.writeBytes(read);
+        return writer.toByteArray();
+    }
+
+    /** A request within another. It asks for items or a page, or is of one other kind. */
+    private static ReplicaSetRequest innerRead(ByteReader reader, int otherKind) {
         byte[] read = reader.readBytes();
-        if (read.length < 2 || (read[1] != ITEMS && read[1] != READ_PAGE && read[1] != COUNT)) {
-            throw reader.corrupt("what it asks of a view is no read");
+        if (read.length < 2 || (read[1] != ITEMS && read[1] != READ_PAGE && read[1] != otherKind)) {
+            throw reader.corrupt("the request within it is no read");
         }
         return decode(read);
     }

@@ -34,6 +34,7 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.tck.fixtures.Seeds;
@@ -91,6 +92,15 @@ class ReplicaSetRequestEncodingTest {
                             List.of(1, 2))),
             new ReplicaSetRequest.Journals(6),
             new ReplicaSetRequest.ReadJournal(6, new Journal(80, 1L << 40).between(1, 1L << 50)),
+            new ReplicaSetRequest.Unchecked(new ReadPage(4, PAGE, false)),
+            new ReplicaSetRequest.IndexedPosition(5, 70, true),
+            new ReplicaSetRequest.CheckReads(
+                    5,
+                    new ReadCheck(
+                            List.of(new ReadCheck.Read(1L << 40, KeyRanges.of(PAGE.ranges()))),
+                            List.of(new ReadCheck.Source(70, 9, KeyRanges.of(PAGE.ranges()), KeyRanges.NONE)))),
+            new ReplicaSetRequest.Witnessed(new HostAndPort("host", 8_000), 12, new Items(3, List.of(KEY), true)),
+            new ReplicaSetRequest.Term(6),
             new Sizes(6, 80),
             new ReplicaSetRequest.Load(6, 81),
             new Leader(0));

@@ -50,6 +50,7 @@ import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.partitions.partition.tables.CatalogWriter;
 import io.partita.engine.partitions.partition.tables.DataRemoval;
 import io.partita.engine.partitions.partition.transactions.TransactionWriter;
+import io.partita.engine.partitions.partition.views.RecentChanges;
 import io.partita.engine.partitions.partition.views.ReplicaView;
 import io.partita.engine.partitions.partition.views.ViewSource;
 import io.partita.engine.partitions.replication.StateMachine;
@@ -89,6 +90,7 @@ public final class Replica implements StateMachine {
     private final Shares shares;
     private final StagedTime time;
     private final ViewSource views;
+    private final RecentChanges recent;
     private final ShardWriter shardWriter;
     private final ItemWriter itemWriter;
     private final TransactionWriter transactionWriter;
@@ -126,6 +128,7 @@ public final class Replica implements StateMachine {
         this.appliedIndex = storedIndex;
         this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
         this.views = new ViewSource(store, time);
+        this.recent = new RecentChanges(storedIndex);
         ItemVersions versions = new ItemVersions();
         this.shardWriter = new ShardWriter(writes, time);
         ImmediateEntries entries = new ImmediateEntries(writes, statistics, changes, isAlone);
@@ -285,6 +288,10 @@ public final class Replica implements StateMachine {
         return views.open(ranges);
     }
 
+    public RecentChanges recent() {
+        return recent;
+    }
+
     public OrderedStore store() {
         return store;
     }
@@ -414,6 +421,13 @@ public final class Replica implements StateMachine {
             }
             storedIndex = index;
             views.record(index, writes);
+            // A new catalog may change what is hosted here. Set 0 has items only in a store of one process, which
+            // checks no reads.
+            if (catalog.isStaged() || replicaSetId == 0) {
+                recent.forget(index);
+            } else {
+                recent.record(index, writes.batch());
+            }
         }
         publish(index);
     }
@@ -452,6 +466,7 @@ public final class Replica implements StateMachine {
         prepared.publish();
         // After the locks, so that a reader that sees a time also sees the shares that were prepared before it.
         time.publish();
+        recent.reach(index);
         settled = true;
         endCommit();
         if (waiting || otherMetadata) {

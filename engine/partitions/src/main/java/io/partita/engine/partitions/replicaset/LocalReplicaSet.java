@@ -16,11 +16,8 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
-import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
-import io.partita.engine.partitions.keyspace.Keyspace;
-import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.SplitPoint;
@@ -33,6 +30,7 @@ import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import java.util.ArrayList;
@@ -43,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +54,7 @@ public final class LocalReplicaSet implements ReplicaSet {
     private final LockedReads locked;
     private final LocalViews views;
     private final LockQueues locks;
+    private final boolean isAfterBarrier;
 
     /**
      * The set of a group, without a meter of demand and without expiry of views.
@@ -88,6 +88,23 @@ public final class LocalReplicaSet implements ReplicaSet {
         this.locks = new LockQueues(views.nanoTime());
         this.locked = new LockedReads(group, replica, decisions, pauses);
         this.views = new LocalViews(group, replica, backlog, locked, views, pauses);
+        this.isAfterBarrier = false;
+    }
+
+    private LocalReplicaSet(LocalReplicaSet set) {
+        this.group = set.group;
+        this.replica = set.replica;
+        this.backlog = set.backlog;
+        this.meter = set.meter;
+        this.locks = set.locks;
+        this.locked = set.locked;
+        this.views = set.views;
+        this.isAfterBarrier = true;
+    }
+
+    /** This set for one strong read or check, whose caller has just passed the read barrier. */
+    public ReplicaSet afterBarrier() {
+        return new LocalReplicaSet(this);
     }
 
     @Override
@@ -286,18 +303,8 @@ public final class LocalReplicaSet implements ReplicaSet {
         return page;
     }
 
-    /** The range of a page, and of a local index also the items that its entries can stand for. */
     private KeyRanges rangesOf(PageRequest request) {
-        KeyRange range = request.range();
-        PartitionPlace place = range.isEmpty() || request.keyspace().space() != Space.LOCAL_INDEX
-                ? null
-                : replica.get().catalog().place(range.from());
-        if (place == null) {
-            return KeyRanges.of(request.ranges());
-        }
-        Keyspace items = place.table().items();
-        KeyPosition collection = items.collectionOf(range);
-        return KeyRanges.of(List.of(range, collection == null ? items.range(HashRange.ALL) : items.under(collection)));
+        return ServedRanges.withItems(replica.get().catalog(), request.ranges());
     }
 
     @Override
@@ -348,8 +355,40 @@ public final class LocalReplicaSet implements ReplicaSet {
         };
     }
 
+    @Override
+    public SetReads unchecked(boolean atLeader, LongConsumer position) {
+        position.accept(replica.get().recent().position());
+        return this;
+    }
+
+    @Override
+    public Pending<Long> indexedPosition(int id, boolean catchesUp) {
+        return Pending.deferred(() -> {
+            Replica now = replica.get();
+            long position = now.recent().position();
+            Table table = now.catalog().table(id);
+            if (table != null && !(catchesUp && backlog.catchUp(id))) {
+                for (Partition partition : table.partitions().partitions()) {
+                    position = Math.min(position, now.changes().takenIn(partition.id()));
+                }
+            }
+            return position;
+        });
+    }
+
+    @Override
+    public Pending<Boolean> check(ReadCheck check) {
+        Runnable barrier = isAfterBarrier ? () -> {} : group.startReadBarrier();
+        return Pending.deferred(() -> {
+            barrier.run();
+            Replica now = replica.get();
+            // A replica that a snapshot has replaced meanwhile lacks the latest changes.
+            return new LocalCheck(now, locked).passes(check) && now.equals(replica.get());
+        });
+    }
+
     private void barrier(boolean consistent) {
-        if (consistent) {
+        if (consistent && !isAfterBarrier) {
             group.readBarrier();
         }
     }

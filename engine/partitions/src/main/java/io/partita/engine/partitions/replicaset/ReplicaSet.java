@@ -15,6 +15,7 @@ import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +86,24 @@ public interface ReplicaSet extends SetReads {
 
     /** Reads a sealed view. The reads fail with SNAPSHOT_GONE if no replica has it, and with MOVED outside of its ranges. */
     SetReads view(long id);
+
+    /**
+     * For one read that is not consistent, and that the caller is going to {@link #check}.
+     *
+     * @param atLeader whether the leader reads, even if this process has a replica
+     * @param position gets a position in the log that the replica had reached before the read; the lowest counts if it gets several
+     */
+    SetReads unchecked(boolean atLeader, LongConsumer position);
+
+    /**
+     * A position in the log up to which the global indexes of a table have this set's changes. {@link Pending#get} may be called at once.
+     *
+     * @param catchesUp whether the leader first brings the indexes up to date. Otherwise any replica may answer
+     */
+    Pending<Long> indexedPosition(int table, boolean catchesUp);
+
+    /** True only if no write that was committed before the call has changed what was read. {@link Pending#get} may be called at once, or never. */
+    Pending<Boolean> check(ReadCheck check);
 
     /**
      * How much a partition holds that is hosted here, and where it can be split. It takes a few dozen looks at the store.

@@ -41,6 +41,11 @@ public interface ReplicationGroup extends AutoCloseable {
      */
     void readBarrier();
 
+    /** Starts a {@link #readBarrier} for a caller that has other requests to send. Running the result waits for it. */
+    default Runnable startReadBarrier() {
+        return this::readBarrier;
+    }
+
     /** Begins what {@link #readBarrier} waits for. Unless it is overridden, it always has to be waited for. */
     default Pending<@Nullable Void> beginReadBarrier() {
         return Pending.refused();

@@ -77,7 +77,7 @@ public final class RoutedStore implements ItemStore {
             LongSupplier snapshotIds) {
         Tables named = new Tables(catalog);
         WriteProposals proposals = new WriteProposals(sets);
-        this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now);
+        this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now, coordinator.isAlone());
         this.itemReads = new ItemReads(named, sets, snapshots);
         this.pageReads = new PageReads(named, sets, snapshots, freshIndexes, coordinator.isAlone());
         this.itemWrites = new ItemWrites(named, proposals);
@@ -153,6 +153,11 @@ public final class RoutedStore implements ItemStore {
     /** The same, but writes pause for it, so that it is also the state of one moment if clocks differ. */
     public Cut cutAtOneMoment(Collection<Integer> tableIds, long earliest, Duration lease) {
         return snapshots.cut(tableIds, earliest, false, lease);
+    }
+
+    @Override
+    public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return snapshots.optimistically(reading);
     }
 
     @Override

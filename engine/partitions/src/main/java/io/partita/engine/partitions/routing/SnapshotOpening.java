@@ -11,8 +11,10 @@ import io.partita.engine.partitions.replicaset.ViewStep.Basis;
 import io.partita.engine.partitions.replicaset.WritePauses;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 
@@ -33,6 +35,7 @@ final class SnapshotOpening {
     private final Duration maxAge;
     private final Duration lease;
     private boolean isFrozen;
+    private int awaited;
 
     /** @param earliest the least time of a cut, which all sets close; 0 if the caller needs no time */
     SnapshotOpening(
@@ -77,6 +80,12 @@ final class SnapshotOpening {
                 || (isFrozen && failure.code() != ErrorCode.CORRUPTION && !isOvertaken(failure));
     }
 
+    /** The replica set that could not be reached, if the snapshot has others. */
+    OptionalInt away(StoreException failure) {
+        boolean isSilent = failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.UNKNOWN_OUTCOME;
+        return isSilent && ranges.size() > 1 ? OptionalInt.of(awaited) : OptionalInt.empty();
+    }
+
     private static boolean isOvertaken(StoreException failure) {
         return failure.code() == ErrorCode.TRANSACTION_CONFLICT;
     }
@@ -105,7 +114,9 @@ final class SnapshotOpening {
         List<Pending<Long>> answers = new ArrayList<>(ranges.size());
         ranges.keySet().forEach(set -> answers.add(sets.set(set).step(step.apply(set))));
         long highest = 0;
+        Iterator<Integer> asked = ranges.keySet().iterator();
         for (Pending<Long> answer : answers) {
+            awaited = asked.next();
             highest = Math.max(highest, answer.get());
         }
         return highest;

@@ -3,9 +3,11 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.Snapshots.Scope;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Finds the ranges that a snapshot of some tables needs. Each execution of a plan asks for the same tables, so the answers are
@@ -31,8 +34,22 @@ final class SnapshotScopes {
         this.tables = tables;
     }
 
-    Scope ofAllTables() {
-        return scope(tables.refreshed().tables(), (table, index) -> true);
+    /** @param away the replica sets to leave out. The global indexes of a table that needs one of them cannot catch up, and are left out too */
+    Scope ofAllTables(Set<Integer> away) {
+        Scope scope = scope(
+                tables.refreshed().tables(),
+                (table, index) -> away.isEmpty() || Collections.disjoint(setsOf(table), away));
+        scope.ranges().keySet().removeAll(away);
+        return scope;
+    }
+
+    private static List<Integer> setsOf(Table table) {
+        return Stream.concat(
+                        Stream.of(table.partitions()),
+                        table.globalIndexes().stream().map(Index::partitions))
+                .flatMap(map -> map.partitions().stream())
+                .map(Partition::replicaSetId)
+                .toList();
     }
 
     /** @param names of tables, each with those of some global indexes; the caller does not change them afterwards */

@@ -21,8 +21,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,13 +42,17 @@ final class Snapshots {
     private final ReplicaSets sets;
     private final LongSupplier ids;
     private final InstantSource clock;
+    private final OptimisticReads optimistic;
+    private final boolean isEmbedded;
 
-    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock) {
+    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock, boolean isEmbedded) {
         this.tables = tables;
         this.scopes = new SnapshotScopes(tables);
         this.sets = sets;
         this.ids = ids;
         this.clock = clock;
+        this.optimistic = new OptimisticReads(tables, sets, ids);
+        this.isEmbedded = isEmbedded;
     }
 
     /**
@@ -68,16 +74,20 @@ final class Snapshots {
     }
 
     Snapshot open(SnapshotRequest request) {
+        UnaryOperator<Scope> basis =
+                request.pausesWrites() || isEmbedded ? UnaryOperator.identity() : Scope::byCommitTime;
         if (request.indexes() != null) {
-            return open(() -> scopes.of(request.indexes()), request.maxAge(), request.lease());
+            return open(() -> basis.apply(scopes.of(request.indexes())), request.maxAge(), request.lease());
         }
         AtomicReference<Catalog> before = new AtomicReference<>();
+        Set<Integer> away = new HashSet<>();
         Supplier<Scope> all = () -> {
-            Scope scope = scopes.ofAllTables();
+            Scope scope = basis.apply(scopes.ofAllTables(away));
             before.set(tables.known());
             return scope;
         };
-        Snapshot snapshot = open(all, request.maxAge(), request.lease());
+        Snapshot snapshot =
+                open(all, 0, request.maxAge(), request.lease(), away::add).snapshot();
         // A table that was altered during the opening may have either layout in the snapshot.
         Set<Long> layouts = layouts(before.get());
         layouts.retainAll(layouts(tables.known()));
@@ -92,7 +102,7 @@ final class Snapshots {
 
     /** @param scope asked again for each attempt, because partitions may have moved */
     Snapshot open(Supplier<Scope> scope, Duration maxAge, Duration lease) {
-        return open(scope, 0, maxAge, lease).snapshot();
+        return open(scope, 0, maxAge, lease, set -> false).snapshot();
     }
 
     /** Opens a snapshot of the items of some tables, as far as they still exist, whose time is at least the given one. */
@@ -106,10 +116,11 @@ final class Snapshots {
                     .forEach(table -> ranges.addAll(table.items(), table.partitions()));
             return new Scope(ranges.bySet(), Map.of(), isByCommitTime);
         };
-        return open(items, earliest, SnapshotRequest.LONGEST, lease);
+        return open(items, earliest, SnapshotRequest.LONGEST, lease, set -> false);
     }
 
-    private Cut open(Supplier<Scope> scope, long earliest, Duration maxAge, Duration lease) {
+    /** @param leavesOut gets a replica set that is away, and returns whether the next scope does without it */
+    private Cut open(Supplier<Scope> scope, long earliest, Duration maxAge, Duration lease, IntPredicate leavesOut) {
         if (!tables.hasCommitTimes()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
@@ -120,7 +131,9 @@ final class Snapshots {
             try {
                 return opening.open(clock.millis());
             } catch (StoreException failure) {
-                if (!opening.mayPass(failure) || attempt == MOST_ATTEMPTS) {
+                boolean goesOn = opening.mayPass(failure)
+                        || opening.away(failure).stream().anyMatch(leavesOut);
+                if (!goesOn || attempt == MOST_ATTEMPTS) {
                     throw new StoreException(
                             failure.code() == ErrorCode.CORRUPTION ? failure.code() : ErrorCode.UNAVAILABLE,
                             "No snapshot could be opened: " + failure.getMessage(),
@@ -140,14 +153,23 @@ final class Snapshots {
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
     }
 
+    /** Returns null at once in an embedded store, whose snapshots cost less, and while a node may not know the checks. */
+    <T> @Nullable T optimistically(Function<Snapshot, @Nullable T> reading) {
+        return isEmbedded || !tables.checksReads() ? null : optimistic.read(reading);
+    }
+
     /**
-     * Reads in a snapshot that lasts as long as the reading. While the cluster has none, it reads the current state consistently.
+     * Reads optimistically, or else in a snapshot that lasts as long as the reading. While the cluster has none, it reads the current state consistently.
      *
      * @param reading gets the snapshot, or {@link Snapshot#OF_REQUEST} for none
      */
     <T> T briefly(Supplier<Scope> scope, Function<Snapshot, T> reading) {
         if (!tables.hasCommitTimes()) {
             return reading.apply(Snapshot.OF_REQUEST);
+        }
+        T confirmed = optimistically(reading);
+        if (confirmed != null) {
+            return confirmed;
         }
         for (int attempt = 1; ; attempt++) {
             Snapshot snapshot = open(scope, BRIEF, BRIEF);
@@ -178,6 +200,10 @@ final class Snapshots {
         if (snapshot == null || snapshot.equals(Snapshot.OF_REQUEST)) {
             return tables.following(() -> reading.apply(sets::set));
         }
+        ReadAttempt attempt = optimistic.attempt(snapshot);
+        if (attempt != null) {
+            return tables.following(() -> reading.apply(attempt::in));
+        }
         SnapshotId id = SnapshotId.decode(snapshot);
         for (boolean isRefreshed = false; ; isRefreshed = true) {
             try {
@@ -188,8 +214,8 @@ final class Snapshots {
                 } else if (isRefreshed) {
                     throw new StoreException(
                             ErrorCode.SNAPSHOT_GONE,
-                            "The table or index is not in the snapshot: it was created or truncated after it, or the id is not"
-                                    + " one that OpenSnapshot has returned");
+                            "The table or index is not in the snapshot: it was created or truncated after it, its replica set was"
+                                    + " unavailable then, or the id is not one that OpenSnapshot has returned");
                 }
                 Catalog unused = tables.refreshed();
             }

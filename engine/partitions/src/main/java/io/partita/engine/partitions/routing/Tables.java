@@ -70,6 +70,11 @@ final class Tables {
         return source.catalog();
     }
 
+    /** Whether all nodes know the requests of {@link OptimisticReads}. */
+    boolean checksReads() {
+        return source.featureLevel() >= FeatureLevel.ORDERED_KEYS;
+    }
+
     boolean hasCommitTimes() {
         return source.hasCommitTimes();
     }

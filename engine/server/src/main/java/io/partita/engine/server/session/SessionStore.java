@@ -37,6 +37,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -159,6 +160,12 @@ final class SessionStore extends ForwardingStore {
                     return snapshot;
                 },
                 () -> super.openSnapshot(request));
+    }
+
+    /** This needs no right, because each of its reads is checked as any other. */
+    @Override
+    public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        return store.readOptimistically(reading);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.partita.tck.sql.golden;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.cluster.node.NodeOptions;
+import io.partita.engine.cluster.node.NodeProcess;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
@@ -15,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster of three nodes in this process, each behind a server. Its tables are dropped where a file ends. */
@@ -23,6 +25,7 @@ public final class ClusterHome implements Home {
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final List<ItemStore> stores = new ArrayList<>();
+    private final List<NodeProcess> nodes = new ArrayList<>();
     private final Path directory;
     private final NodeOptions options;
     private @Nullable String url;
@@ -44,6 +47,7 @@ public final class ClusterHome implements Home {
         for (int i = 0; i < NODES; i++) {
             ItemStore store = cluster.node(i).store();
             stores.add(store);
+            nodes.add(cluster.node(i));
             servers.add("127.0.0.1:" + serve(store));
         }
         return "jdbc:partita://" + String.join(",", servers);
@@ -72,6 +76,11 @@ public final class ClusterHome implements Home {
     public void close() {
         ItemStore store = stores.get(0);
         store.listTables().forEach(store::deleteTable);
+    }
+
+    /** The sum of a figure over the nodes. */
+    public long sum(ToLongFunction<NodeProcess> figure) {
+        return nodes.stream().mapToLong(figure).sum();
     }
 
     /** Stops the nodes. */

@@ -40,7 +40,7 @@ public final class ChangeLog {
     private static final class Extent {
         private volatile long last;
         private volatile int records;
-        private long trimmed;
+        private volatile long trimmed;
         private long stagedLast;
         private long stagedTrimmed;
         private int stagedRecords;
@@ -80,6 +80,12 @@ public final class ChangeLog {
     public int backlog(int partition) {
         Extent extent = extents.get(partition);
         return extent == null ? 0 : extent.records;
+    }
+
+    /** A sequence number up to which no record of a partition is waiting; the greatest number if none is. */
+    public long takenIn(int partition) {
+        Extent extent = extents.get(partition);
+        return extent == null || extent.records == 0 ? Long.MAX_VALUE : extent.trimmed;
     }
 
     /** True only if the indexes have taken in every published change of every partition. */
@@ -244,7 +250,8 @@ public final class ChangeLog {
                 .array();
     }
 
-    private static long sequenceOf(byte[] key) {
+    /** The sequence number in the storage key of a record. */
+    public static long sequenceOf(byte[] key) {
         return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);
     }
 }

@@ -2,10 +2,12 @@ package io.partita.engine.partitions.partition.pages;
 
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,24 @@ public record PageRequest(
     /** The range of a request that has only one. */
     public KeyRange range() {
         return ranges.get(0);
+    }
+
+    /** The keys on which a page depends: its ranges, as far as it has come. */
+    public List<KeyRange> rangesUpTo(@Nullable Item lastKey) {
+        byte[] last = lastKey == null ? null : keyspace.keyOf(lastKey);
+        if (last == null) {
+            return ranges;
+        }
+        List<KeyRange> read = new ArrayList<>(ranges.size());
+        for (KeyRange range : ranges) {
+            byte[] end = descending ? last.clone() : KeyRange.ofKey(last).to();
+            if (ranges.size() > 1) {
+                // A merge has come to the same key in each bucket.
+                System.arraycopy(range.from(), 0, end, 0, Keyspace.KEY_AT);
+            }
+            read.add(range.intersection(descending ? new KeyRange(end, range.to()) : new KeyRange(range.from(), end)));
+        }
+        return read;
     }
 
     /** The request for the stored items, after the reducer has declined. */

@@ -3,8 +3,12 @@ package io.partita.engine.partitions.partition.staging;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.Space;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,5 +41,20 @@ public final class ServedRanges {
             from = end.in(from);
         }
         return partitions;
+    }
+
+    /** Some ranges, and for those of local indexes also the items that their entries can stand for. */
+    public static KeyRanges withItems(Catalog catalog, List<KeyRange> ranges) {
+        List<KeyRange> all = new ArrayList<>(ranges);
+        for (KeyRange range : ranges) {
+            PartitionPlace place =
+                    range.isEmpty() || range.from()[0] != Space.LOCAL_INDEX.code() ? null : catalog.place(range.from());
+            if (place != null) {
+                Keyspace items = place.table().items();
+                KeyPosition collection = items.collectionOf(range);
+                all.add(collection == null ? items.range(HashRange.ALL) : items.under(collection));
+            }
+        }
+        return KeyRanges.of(all);
     }
 }

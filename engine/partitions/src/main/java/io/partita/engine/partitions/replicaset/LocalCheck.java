@@ -1,0 +1,127 @@
+package io.partita.engine.partitions.replicaset;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.index.IndexDifference;
+import io.partita.engine.partitions.index.IndexEntry;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
+import io.partita.engine.partitions.partition.changes.ChangeRecord;
+import io.partita.engine.partitions.partition.items.PreparedItem;
+import io.partita.engine.partitions.partition.staging.ServedRanges;
+import io.partita.engine.partitions.partition.views.RecentChanges;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Answers a {@link ReadCheck} from the replica in this process, after a read barrier. It looks at the locks before the recent changes, so a
+ * transaction that is finished meanwhile shows in one of them. For one thread.
+ */
+final class LocalCheck {
+    /** Above this, it is cheaper to ask what became of the transactions than to look at each locked item. */
+    private static final int MOST_EXAMINED_LOCKS = 256;
+
+    private final Replica replica;
+    private final Catalog catalog;
+    private final LockedReads locked;
+
+    LocalCheck(Replica replica, LockedReads locked) {
+        this.replica = replica;
+        this.catalog = replica.catalog();
+        this.locked = locked;
+    }
+
+    boolean passes(ReadCheck check) {
+        return check.reads().stream().allMatch(this::isCurrent)
+                && check.sources().stream().allMatch(this::isCurrent);
+    }
+
+    private boolean isCurrent(ReadCheck.Read read) {
+        if (!isServed(read.ranges())) {
+            return false;
+        }
+        KeyRanges ranges = ServedRanges.withItems(catalog, read.ranges().list());
+        finishCommitted(ranges, (before, after) -> true);
+        List<RecentChanges.Batch> later = replica.recent().after(read.since());
+        return later != null
+                && later.stream().noneMatch(batch -> batch.keys().stream().anyMatch(ranges::contains));
+    }
+
+    private boolean isCurrent(ReadCheck.Source source) {
+        Table table = catalog.table(source.table());
+        if (table == null || !isServed(source.items())) {
+            return false;
+        }
+        List<Index> indexes = new ArrayList<>(1);
+        for (KeyRange range : source.entries().list()) {
+            Index index = table.index(Keyspace.idOf(range.from()));
+            if (index == null) {
+                return false;
+            } else if (!indexes.contains(index)) {
+                indexes.add(index);
+            }
+        }
+        BiPredicate<@Nullable Item, @Nullable Item> matters =
+                (before, after) -> indexes.stream().anyMatch(index -> changes(source.entries(), index, before, after));
+        finishCommitted(source.items(), matters);
+        List<RecentChanges.Batch> later = replica.recent().after(source.since());
+        return later != null
+                && later.stream()
+                        .flatMap(batch -> batch.records().stream())
+                        .filter(row -> isUnindexed(source, row.key()))
+                        .map(row -> ChangeRecord.decode(
+                                ChangeLog.sequenceOf(row.key()), Objects.requireNonNull(row.operand())))
+                        .noneMatch(change -> matters.test(change.before(), change.after()));
+    }
+
+    private boolean isUnindexed(ReadCheck.Source source, byte[] recordKey) {
+        PartitionPlace place = catalog.place(Keyspace.idOf(recordKey));
+        return ChangeLog.sequenceOf(recordKey) > source.since()
+                && (place == null || place.table().id() == source.table());
+    }
+
+    private static boolean changes(KeyRanges entries, Index index, @Nullable Item before, @Nullable Item after) {
+        IndexDifference difference = IndexDifference.of(index, before, after);
+        return (has(entries, difference.before()) || has(entries, difference.after()))
+                && (difference.removed() != null || difference.put() != null);
+    }
+
+    private static boolean has(KeyRanges entries, @Nullable IndexEntry entry) {
+        return entry != null && entries.contains(entry.storageKey());
+    }
+
+    private boolean isServed(KeyRanges ranges) {
+        return ranges.list().stream().allMatch(range -> ServedRanges.isServed(catalog, replica.replicaSetId(), range));
+    }
+
+    /** Turns the committed transactions that matter to the read into recent changes. */
+    private void finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
+        int locks = replica.prepared().count();
+        if (locks > MOST_EXAMINED_LOCKS) {
+            locked.finishCommitted(items);
+        } else if (locks > 0) {
+            locked.finishCommitted(KeyRanges.of(
+                    replica.prepared().matching(key -> items.contains(key) && mayChange(key, matters)).values().stream()
+                            .flatMap(List::stream)
+                            .map(KeyRange::ofKey)
+                            .toList()));
+        }
+    }
+
+    /** A lock that has just left the store counts too, because its change may not be recorded yet. */
+    private boolean mayChange(byte[] storageKey, BiPredicate<@Nullable Item, @Nullable Item> matters) {
+        Item before = replica.reader().get(storageKey);
+        PreparedItem prepared = replica.prepared().get(storageKey);
+        return prepared == null
+                || (prepared.outcome() != PreparedItem.Outcome.KEPT && matters.test(before, prepared.after()));
+    }
+}
