@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>
+      <artifactId>partita-test</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
       <artifactId>partita-parser</artifactId>
     </dependency>
     <dependency>

@@ -1,8 +1,10 @@
 package io.partita.jdbc;
 
 import io.partita.jdbc.open.ConnectionProperty;
+import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 
 /** What a connection of this driver says beyond JDBC; {@code connection.unwrap(PartitaConnection.class)}. */
 public interface PartitaConnection extends Connection {
@@ -30,6 +32,18 @@ public interface PartitaConnection extends Connection {
      * @throws SQLException if the connection is closed
      */
     TransactionOutcome resolve(String token) throws SQLException;
+
+    /**
+     * Writes the script of {@code partita dump}. The caller closes the writer, and does not use the connection meanwhile.
+     *
+     * @param hasRows false for only the definitions
+     * @return warnings about what the script does not recreate
+     * @throws SQLException 25001 in a transaction; 40001 if a definition has changed meanwhile. The script is then incomplete
+     */
+    default List<String> dump(Writer script, boolean hasRows, PartitaStatement.ProgressListener progress)
+            throws SQLException {
+        return new ConnectionDump(unwrap(SessionConnection.class), progress).write(script, hasRows);
+    }
 
     /**
      * Whether statements run in a transaction: after BEGIN, or because autocommit is off.

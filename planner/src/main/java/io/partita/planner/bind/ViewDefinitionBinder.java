@@ -159,7 +159,7 @@ public final class ViewDefinitionBinder {
         // A view that has lost a column must not read another column of that name.
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, position, List.of());
         for (View other : views.values()) {
-            if (!other.name().equals(view.name()) && reads(other, view)) {
+            if (!other.name().equals(view.name()) && reads(other, view, binding.catalog())) {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
                         "the view \"" + other.name() + "\" reads \"" + view.name()
@@ -173,8 +173,8 @@ public final class ViewDefinitionBinder {
     }
 
     /** A view reads another if binding it within the other makes a cycle. */
-    private boolean reads(View reader, View read) {
-        Binding outer = new Binding("", binding.catalog(), binding.options(), new ParameterSlots(), Literals.FIXED);
+    public static boolean reads(View reader, View read, SqlCatalog catalog) {
+        Binding outer = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
         try {
             new ViewBinder(outer.within(read, List.of()), ViewQueryBinder::bind).bind(reader, Position.NONE, List.of());
             return false;

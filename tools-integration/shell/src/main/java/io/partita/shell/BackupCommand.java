@@ -15,6 +15,7 @@ import io.partita.shell.progress.Progress;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -190,10 +191,8 @@ final class BackupCommand extends CommandGroup {
                         (connection, store) -> names(store)
                                 .forEach(name -> check(name, () -> {
                                     store.backups().verify(name);
-                                    return String.format(
-                                            Locale.ROOT,
-                                            "%,d items read",
-                                            await(store, Job.Kind.VERIFY, name, "", "verifying " + name));
+                                    return summary(
+                                            store, name, await(store, Job.Kind.VERIFY, name, "", "verifying " + name));
                                 })));
             } else {
                 try (ObjectStore objects = source.openArchive()) {
@@ -213,6 +212,26 @@ final class BackupCommand extends CommandGroup {
                 throw StoreException.validation("There is neither a history nor a backup to verify");
             }
             return failed == 0 ? ExitCode.OK : ExitCode.FAILED;
+        }
+
+        /** A verification reads each copy of the table, so its items are a sum. */
+        private static String summary(ItemStore store, String name, long items) {
+            int backups = store.backups().list(name).size();
+            boolean hasHistory = store.backups().window(name) != null;
+            List<String> copies = new ArrayList<>();
+            if (backups > 0) {
+                copies.add(backups + (backups == 1 ? " backup" : " backups"));
+            }
+            if (hasHistory) {
+                copies.add("the history");
+            }
+            return String.format(
+                    Locale.ROOT,
+                    "%,d %s read in %s%s",
+                    items,
+                    items == 1 ? "item" : "items",
+                    String.join(" and ", copies),
+                    backups + (hasHistory ? 1 : 0) > 1 ? " together" : "");
         }
 
         private Stream<String> names(ItemStore store) {

@@ -10,6 +10,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Spec;
 /** Which database, and how; shared by the commands. */
 final class DatabaseOptions {
     static final String DEFAULT_URL = "jdbc:partita:mem:";
+    static final String ARGUMENT = "The path of a directory, //HOST:PORT of a server, or a JDBC URL.";
+    static final String OPTION = "The database, in place of the argument.";
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -29,6 +32,16 @@ final class DatabaseOptions {
                     + " A server takes the access key of profile=NAME, or else of AWS_ACCESS_KEY_ID and"
                     + " AWS_SECRET_ACCESS_KEY.")
     private Map<String, String> properties = new LinkedHashMap<>();
+
+    /** The database of a command that needs one, from its argument or from --url. */
+    String named(@Nullable String argument, @Nullable String url) {
+        if ((argument == null) == (url == null)) {
+            throw new ParameterException(
+                    command.commandLine(),
+                    "name the database" + (url == null ? "" : " once") + ", as the first argument or with --url");
+        }
+        return url == null ? argument : url;
+    }
 
     DatabaseAddress address(String url) {
         if (WrittenAddress.hidesServer(url)) {
@@ -55,7 +68,7 @@ final class DatabaseOptions {
         }
     }
 
-    private void note(String text) {
+    void note(String text) {
         PrintWriter errors = command.commandLine().getErr();
         errors.println("partita: " + Printable.line(text));
         errors.flush();

@@ -1,6 +1,5 @@
 package io.partita.shell;
 
-import io.partita.shell.encoding.FileName;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.FileForm;
@@ -12,13 +11,10 @@ import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -26,6 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code partita export}: a table or the rows of a query into a file. */
@@ -33,14 +30,14 @@ import picocli.CommandLine.Spec;
         name = "export",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        customSynopsis = "partita export --url=DATABASE (--table=TABLE|--query=SQL) [OPTIONS]",
+        customSynopsis = "partita export DATABASE (--table=TABLE|--query=SQL) [OPTIONS]",
         description = "Writes a table or the rows of a query into a CSV or JSON Lines file.",
         footer = {
             "",
             "Examples:",
-            "  partita export --url ./data --table cities -o cities.jsonl.gz",
-            "  partita export --url ./data --table cities -o out.json --format dynamodb-json",
-            "  partita export --url ./data --query \"SELECT * FROM cities LIMIT 9\" -o few.csv",
+            "  partita export ./data --table cities -o cities.jsonl.gz",
+            "  partita export ./data --table cities -o out.json --format dynamodb-json",
+            "  partita export ./data --query \"SELECT * FROM cities LIMIT 9\" -o few.csv",
             "",
             "Import reads the file back with all types. JSON Lines names binaries and sets in",
             "$types. CSV cannot express them: name them at the import with --types. An export",
@@ -59,25 +56,23 @@ final class ExportCommand implements Callable<Integer> {
     @ArgGroup(multiplicity = "1")
     private Subject subject;
 
-    @Option(
-            names = "--url",
-            required = true,
-            paramLabel = "DATABASE",
-            description = "The path of a directory, //HOST:PORT of a server, or a JDBC URL.")
-    private String url;
+    @Parameters(arity = "0..1", paramLabel = "DATABASE", description = DatabaseOptions.ARGUMENT)
+    private @Nullable String argument;
+
+    @Option(names = "--url", paramLabel = "DATABASE", description = DatabaseOptions.OPTION)
+    private @Nullable String url;
 
     @Option(
             names = {"-o", "--output"},
-            required = true,
             paramLabel = "FILE",
-            description = "The file to write; compressed if its name ends in .gz; - is standard output.")
-    private String output;
+            description = OutputFile.DESCRIPTION)
+    private String output = OutputFile.STANDARD_OUTPUT;
 
     @Option(
             names = "--format",
             paramLabel = "csv|jsonl|dynamodb-json",
             converter = FormConverter.class,
-            description = "The format of the file. Default: by the ending of its name.")
+            description = "The format of the file. Default: by the ending of its name, and CSV on standard output.")
     private @Nullable FileForm format;
 
     @Option(
@@ -100,23 +95,10 @@ final class ExportCommand implements Callable<Integer> {
         if (rawText && form != FileForm.CSV) {
             throw new ParameterException(specification.commandLine(), "--raw-text is for CSV only; leave it out");
         }
-        DatabaseAddress address = subject.table == null ? database.address(url) : database.existing(url);
+        String name = database.named(argument, url);
+        DatabaseAddress address = subject.table == null ? database.address(name) : database.existing(name);
         try (Connection connection = database.open(address)) {
-            if (output.equals("-")) {
-                export(connection, System.out, form);
-                if (System.out.checkError()) {
-                    throw new IOException("cannot write to standard output, so the export is incomplete");
-                }
-                return ExitCode.OK;
-            }
-            Path target = FileName.path(output);
-            try (PartialFile partial = new PartialFile(FileName.path(output + ".partial"))) {
-                try (OutputStream file = Files.newOutputStream(partial.path());
-                        OutputStream content = SourceFile.isCompressed(output) ? new GZIPOutputStream(file) : file) {
-                    export(connection, content, form);
-                }
-                partial.finish(target);
-            }
+            new OutputFile(output).write(target -> export(connection, target, form));
         }
         return ExitCode.OK;
     }
@@ -126,7 +108,7 @@ final class ExportCommand implements Callable<Integer> {
             return format;
         }
         try {
-            return FileForm.of(output);
+            return output.equals(OutputFile.STANDARD_OUTPUT) ? FileForm.CSV : FileForm.of(output);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(specification.commandLine(), e.getMessage());
         }

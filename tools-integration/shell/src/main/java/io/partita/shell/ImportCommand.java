@@ -17,6 +17,7 @@ import io.partita.shell.transfer.Importer;
 import io.partita.shell.transfer.KeySample;
 import io.partita.shell.transfer.NewTable;
 import io.partita.shell.transfer.TableKey;
+import java.io.File;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,14 +42,14 @@ import picocli.CommandLine.Spec;
         name = "import",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        customSynopsis = "partita import FILE --url=DATABASE --table=TABLE [OPTIONS]",
+        customSynopsis = "partita import DATABASE FILE --table=TABLE [OPTIONS]",
         description = "Writes the records of a file into a table: CSV, JSON, or DynamoDB JSON as AWS exports it.",
         footer = {
             "",
             "Examples:",
-            "  partita import cities.csv --url ./data --table cities --create --key id:number",
-            "  partita import ./AWSDynamoDB --url ./data --table orders --create --key pk,sk",
-            "  partita import orders.csv --url ./data --table orders --encoding windows-1252",
+            "  partita import ./data cities.csv --table cities --create --key id:number",
+            "  partita import ./data ./AWSDynamoDB --table orders --create --key pk,sk",
+            "  partita import ./data orders.csv --table orders --encoding windows-1252",
             "",
             "The first megabyte decides how the file is read. If the file as a whole cannot",
             "be read, nothing is written. The command reports records that fail with their",
@@ -62,16 +63,17 @@ final class ImportCommand implements Callable<Integer> {
     private CommandSpec specification;
 
     @Parameters(
-            paramLabel = "FILE",
-            description = "A file, also compressed with gzip, or the folder of an export to S3; - is standard input.")
-    private String file;
+            arity = "1..2",
+            paramLabel = "[DATABASE] FILE",
+            hideParamSyntax = true,
+            description = DatabaseOptions.ARGUMENT
+                    + " Then a file, also compressed with gzip, or the folder of an export to S3; - is standard input.")
+    private List<String> arguments;
 
-    @Option(
-            names = "--url",
-            required = true,
-            paramLabel = "DATABASE",
-            description = "The path of a directory, //HOST:PORT of a server, or a JDBC URL.")
-    private String url;
+    @Option(names = "--url", paramLabel = "DATABASE", description = DatabaseOptions.OPTION)
+    private @Nullable String url;
+
+    private String file;
 
     @Option(names = "--table", required = true, paramLabel = "TABLE", description = "The table to write to.")
     private String table;
@@ -134,6 +136,11 @@ final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (arguments.size() > 1 && new File(arguments.get(0)).isFile()) {
+            throw wrong(arguments.get(0) + " is a file; name the database first, and then one file");
+        }
+        url = database.named(arguments.size() > 1 ? arguments.get(0) : null, url);
+        file = arguments.get(arguments.size() - 1);
         ImportOptions options = usable(() -> writing.options(table));
         NewTable newTable = newTable();
         CsvOptions given = usable(() -> csvOptions(Map.of(), Set.of()));

@@ -56,6 +56,8 @@ import picocli.CommandLine.Spec;
             "Exit codes: 0 all succeeded, 1 one failed, 2 wrong usage, 3 no connection."
         })
 final class SqlCommand implements Callable<Integer> {
+    private static final int ROWS_AT_TERMINAL = 40;
+
     @Spec
     private CommandSpec specification;
 
@@ -67,7 +69,7 @@ final class SqlCommand implements Callable<Integer> {
                     + " Default: a new database in memory.")
     private String argument;
 
-    @Option(names = "--url", paramLabel = "DATABASE", description = "The database, as import and export name it.")
+    @Option(names = "--url", paramLabel = "DATABASE", description = DatabaseOptions.OPTION)
     private @Nullable String url;
 
     @ArgGroup(exclusive = false, heading = "%nInput:%n")
@@ -176,6 +178,7 @@ final class SqlCommand implements Callable<Integer> {
                 good = runFile(session, file) && good;
             }
         }
+        session.closeOutput();
         if (rollBack(connection)) {
             errors.println("WARNING: the script ended without COMMIT, so its transaction was rolled back");
         }
@@ -216,9 +219,11 @@ final class SqlCommand implements Callable<Integer> {
             giveSize(terminal);
             boolean styled = !terminal.getType().startsWith(Terminal.TYPE_DUMB);
             DisplaySettings settings = configured(new DisplaySettings(terminal::getColumns, styled));
+            settings.setMostRows(ROWS_AT_TERMINAL);
             Session session = new Session(connection, settings, terminal.writer(), terminal.writer());
             new Console(terminal, session, new CatalogNames(connection), historyFile())
                     .run(address, ShellVersion.number());
+            session.closeOutput();
         }
         return ExitCode.OK;
     }

@@ -343,7 +343,8 @@ class ImportExportTest {
         assertThat(run("import", "t.csv", "--table", "things")).isEqualTo(2);
         assertThat(errors.toString().lines())
                 .containsExactly(
-                        "Missing required option: '--url=DATABASE'", "For usage and options: partita import --help");
+                        "name the database, as the first argument or with --url",
+                        "For usage and options: partita import --help");
     }
 
     @Test

@@ -52,6 +52,8 @@ final class PseudoTerminal implements AutoCloseable {
         String quoted = command.stream().map(PseudoTerminal::quote).collect(Collectors.joining(" "));
         ProcessBuilder builder = new ProcessBuilder(SCRIPT.toString(), "-qfec", quoted, "/dev/null");
         builder.environment().put("TERM", "xterm");
+        // The editor of this person replaces one word.
+        builder.environment().put("VISUAL", "sed -i s/before/after/");
         return new PseudoTerminal(builder.redirectErrorStream(true).start());
     }
 

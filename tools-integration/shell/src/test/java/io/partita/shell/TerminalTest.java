@@ -39,7 +39,7 @@ class TerminalTest {
             assertThat(answer(terminal, "SELECT v FROM things WHERE id = 'a';", "KeyLookup things"))
                     .contains(" x;y\n")
                     .contains("(1 row)\n")
-                    .containsPattern("Time: [0-9.,]+ ms, 0\\.5 read units, 0 write units, 1 requests");
+                    .containsPattern("Time: [0-9.,]+ ms, 0\\.5 read units, 0 write units, 1 request, 1 item read");
             assertThat(answer(terminal, "\\d", "(1 row)")).contains(" things ");
             assertThat(answer(terminal, "SELEC 1;", "Did you mean SELECT")).contains("ERROR 42601");
             terminal.type("\\q\r");
@@ -87,6 +87,26 @@ class TerminalTest {
             terminal.await(PROMPT);
             terminal.press(PseudoTerminal.CONTROL_D);
             assertThat(terminal.awaitEnd()).isZero();
+        }
+    }
+
+    @Test
+    void showsATransactionClipsALongResultAndStartsTheEditor() throws Exception {
+        try (PseudoTerminal terminal = open()) {
+            terminal.await(PROMPT);
+            terminal.type("BEGIN;\r");
+            terminal.await("partita*> ");
+            answer(terminal, "ROLLBACK;", "OK");
+            answer(terminal, ".tables", "\\dt lists the tables");
+
+            assertThat(answer(terminal, "SELECT * FROM GENERATE_SERIES(1, 1000);", "(1,000 rows)"))
+                    .containsSubsequence(" 20\n", " 960 more", " 981\n", " 1000\n")
+                    .doesNotContain(" 21\n", " 980\n");
+
+            answer(terminal, "SELECT UPPER('before') AS word;", "BEFORE");
+            terminal.type("\\e\r");
+            terminal.await("SELECT UPPER('after') AS word;");
+            answer(terminal, "", "AFTER");
         }
     }
 

@@ -136,6 +136,7 @@ public final class Cache implements AutoCloseable {
     /** Stops following streams. */
     @Override
     public void close() {
+        outside.expectInterruption();
         following.close();
         onClose.run();
     }

@@ -35,6 +35,7 @@ final class OutsideChanges {
     private final ConcurrentMap<StreamId, StreamTail> tails = new ConcurrentHashMap<>();
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
     private long describedAt;
+    private volatile boolean isClosing;
 
     OutsideChanges(CacheParts parts) {
         this.parts = parts;
@@ -141,9 +142,14 @@ final class OutsideChanges {
         }
     }
 
+    /** Closing the cache interrupts a round, which is no failure to report. */
+    void expectInterruption() {
+        isClosing = true;
+    }
+
     /** Entries still expire, so a stream that cannot be read does no further harm. */
     private void report(String table, StoreException failure) {
-        if (reported.add(table)) {
+        if (!isClosing && reported.add(table)) {
             System.getLogger(OutsideChanges.class.getName())
                     .log(
                             System.Logger.Level.WARNING,

@@ -15,6 +15,7 @@ import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.bind.write.DefaultBinder;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -64,11 +65,17 @@ final class ColumnBinder {
                 .orElse(definition);
     }
 
+    /** A dump marks the arrays of the dialect {@code postgresql} as it marks the queries of views. */
     private String text(TypeName type) {
         return type.element()
                 .filter(element -> TypeNames.find(element.name()) != null)
-                .map(element ->
-                        DeclaredType.array(KnownAttributeTypes.text(element), binding.has(Meaning.TYPED_ARRAYS)))
+                .map(element -> DeclaredType.array(
+                        KnownAttributeTypes.text(element),
+                        View.dialectAt(
+                                        binding.text(),
+                                        type.position().offset(),
+                                        binding.options().dialect())
+                                .has(Meaning.TYPED_ARRAYS)))
                 .orElseGet(() -> KnownAttributeTypes.text(type));
     }
 

@@ -10,6 +10,7 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.Statement.CreateTable;
@@ -45,6 +46,7 @@ final class TableDeclaration {
     private final CreateTable statement;
     private final TableDraft draft;
     private final List<Statement.Option> options;
+    private final Optional<Statement.Option> keyless;
     private final List<LikeClause> likes;
     private final IndexAlterations indexes;
     private final ConstraintAlterations constraints;
@@ -59,7 +61,11 @@ final class TableDeclaration {
         this.columns = new ColumnAlterations(draft, constraints, indexes);
         statement.columns().forEach(column -> clauses.addAll(column.constraints()));
         clauses.addAll(statement.constraints());
+        this.keyless = statement.options().stream()
+                .filter(option -> option.name().text().equalsIgnoreCase(TableTraits.KEY_OPTION))
+                .findFirst();
         this.options = StorageOptions.without(statement.options(), binding);
+        keyless.ifPresent(options::remove);
         this.likes = statement.likes().stream()
                 .map(like -> new LikeClause(like, draft))
                 .toList();
@@ -71,7 +77,8 @@ final class TableDeclaration {
         options();
         declareColumns();
         statement.following().forEach(option -> take(option, draft, columns));
-        key(impliesKey);
+        key(impliesKey && keyless.isEmpty());
+        keyless.ifPresent(this::checkKeyless);
         OrderedOption.among(options).ifPresent(new TableOrdering(draft, indexes)::set);
         likes.forEach(LikeClause::copyRules);
         // A foreign key may refer to a unique constraint that is written after it.
@@ -106,6 +113,14 @@ final class TableDeclaration {
                 Objects.requireNonNullElse(switches.recoveryDays(), 0),
                 filling);
         return draft.preceding.isEmpty() || draft.binding.catalog().hasTable(draft.name) ? plan : draft.around(plan);
+    }
+
+    private void checkKeyless(Statement.Option option) {
+        if (!draft.key.isEmpty()
+                || !(option.value() instanceof Expression.StringLiteral text)
+                || !text.value().equalsIgnoreCase(TableTraits.NO_KEY)) {
+            throw Refusal.invalid("primary_key takes only 'none', in a table that declares no key", option.position());
+        }
     }
 
     private void declareColumns() {

@@ -126,6 +126,9 @@ public final class HintBinder {
             case "INDEX" -> onlyIndex = index(hint, hint.arguments());
             case "NO_INDEX" -> excludeIndexes(hint);
             case "BUDGET" -> units = units(hint);
+            case "STORED" ->
+                throw BindingRefusals.invalid(
+                        "the hint STORED is only for INSERT in SQL; leave it out", hint.position());
             default ->
                 throw BindingRefusals.invalid(
                         "there is no hint " + hint.name()

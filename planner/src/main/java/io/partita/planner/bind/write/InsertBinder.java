@@ -113,6 +113,9 @@ public final class InsertBinder {
     }
 
     public BoundStatement bind() {
+        if (StoredInsert.isAskedFor(insert)) {
+            return new StoredInsert(binding, insert, table).bind();
+        }
         new HintBinder(binding, scope).bind(insert.hints());
         ReturningBinder returning = new ReturningBinder(binding, target.scope(), null);
         List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A table as the statement that would create it. */
 public final class DefinitionText {
@@ -41,8 +42,16 @@ public final class DefinitionText {
     private final TableRules rules;
     private final Map<String, Column> columns;
 
+    /** In a dump, what follows AS IDENTITY; null in any other text. */
+    private final @Nullable String identityOptions;
+
     private DefinitionText(
-            TableDefinition table, TimeToLive timeToLive, int recoveryDays, SessionOptions.Dialect dialect) {
+            TableDefinition table,
+            TimeToLive timeToLive,
+            int recoveryDays,
+            SessionOptions.Dialect dialect,
+            @Nullable String identityOptions) {
+        this.identityOptions = identityOptions;
         this.dialect = dialect;
         this.recoveryDays = recoveryDays;
         this.timeToLive = timeToLive;
@@ -59,7 +68,27 @@ public final class DefinitionText {
     /** The same with the quotes that a dialect needs to keep the case of the names. */
     public static String of(
             TableDefinition table, TimeToLive timeToLive, int recoveryDays, SessionOptions.Dialect dialect) {
-        return new DefinitionText(table, timeToLive, recoveryDays, dialect).statement();
+        return new DefinitionText(table, timeToLive, recoveryDays, dialect, null).statement();
+    }
+
+    /** The text for a dump, which leaves nothing to a guess. Its statement lacks the checks and foreign keys, which follow the rows. */
+    public static DefinitionText forDump(
+            TableDefinition table, TimeToLive timeToLive, int recoveryDays, String identityOptions) {
+        return new DefinitionText(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, identityOptions);
+    }
+
+    private boolean isForDump() {
+        return identityOptions != null;
+    }
+
+    /** Adds to the shown text of a type what an array needs to be recreated in the dialect {@code sql}. */
+    public static String exactType(DeclaredType type, String shown) {
+        if (shown.endsWith("[]")) {
+            return type.isTypedArray() ? View.POSTGRESQL + shown : shown;
+        }
+        return type.element() != null && shown.equals(type.shown())
+                ? type.element().text() + "[]"
+                : shown;
     }
 
     /** The value of the option {@code stream}. */
@@ -90,10 +119,11 @@ public final class DefinitionText {
         return RuleText.ofName(name, dialect);
     }
 
-    private String statement() {
+    public String statement() {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         rules.constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique unique && unique.isIndex()))
+                .filter(constraint -> !isForDump() || constraint instanceof TableConstraint.Unique)
                 .map(this::constraint)
                 .forEach(parts::add);
         List<String> following = new ArrayList<>();
@@ -124,9 +154,11 @@ public final class DefinitionText {
         if (!TableTraits.checksForeignKeys(table)) {
             following.add(";\nALTER TABLE " + spelt(table.name()) + " DISABLE TRIGGER ALL");
         }
-        String name = NameCase.parse(table.tags().get(NameCase.TAG)) == NameCase.SENSITIVE
-                ? quoted(table.name())
-                : spelt(table.name());
+        String name =
+                (isForDump() ? NameCase.of(table) : NameCase.parse(table.tags().get(NameCase.TAG)))
+                                == NameCase.SENSITIVE
+                        ? quoted(table.name())
+                        : spelt(table.name());
         return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
                 + String.join("", following);
     }
@@ -148,7 +180,8 @@ public final class DefinitionText {
         return columns.stream().map(this::spelt).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private String constraint(TableConstraint constraint) {
+    /** The clause that declares a constraint. */
+    public String constraint(TableConstraint constraint) {
         String rule;
         if (constraint instanceof TableConstraint.ForeignKey key) {
             rule = "FOREIGN KEY " + names(key.columns()) + " REFERENCES " + spelt(key.parent()) + " "
@@ -203,6 +236,9 @@ public final class DefinitionText {
                 options.put(name(tag.substring(OPTION_TAG.length())), value);
             }
         });
+        if (isForDump() && TableKeys.primaryKey(table, rules).isEmpty()) {
+            options.put(TableTraits.KEY_OPTION, TableTraits.NO_KEY);
+        }
         if (TableTraits.isClosed(table)) {
             options.put("columns", TableTraits.CLOSED);
         }
@@ -290,7 +326,7 @@ public final class DefinitionText {
     private String type(ColumnDefinition column) {
         DeclaredType declared = DeclaredType.of(column);
         Column known = columns.get(column.name());
-        return known.typeText()
+        return (isForDump() ? exactType(declared, known.typeText()) : known.typeText())
                 + (known.generated() == null ? "" : " GENERATED ALWAYS AS (" + known.generated() + ") STORED")
                 + (declared.isRequired() ? " NOT NULL" : "")
                 + byDefault(column)
@@ -304,7 +340,8 @@ public final class DefinitionText {
                 : byDefault instanceof ColumnDefault.Identity
                                 && table.tags().containsKey(TableTraits.AUTO_INCREMENT_TAG)
                         ? " AUTO_INCREMENT"
-                        : " " + byDefault.clause();
+                        : " " + byDefault.clause()
+                                + (isForDump() && byDefault instanceof ColumnDefault.Identity ? identityOptions : "");
     }
 
     private boolean isDeclared(String attribute) {

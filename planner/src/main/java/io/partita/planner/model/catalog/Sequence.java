@@ -102,7 +102,8 @@ public record Sequence(String name, long start, long increment, long taken, Limi
         return taken == 0 ? other.at(start, false) : other.at(last(), true);
     }
 
-    private long last() {
+    /** The number that was given out last, of a sequence that has given one. */
+    public long last() {
         long given = limits.cycles()
                 ? taken
                 : numbers(start, increment > 0 ? limits.max() : limits.min())

@@ -3,6 +3,7 @@ package io.partita.planner.model.catalog;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -258,11 +259,17 @@ public final class SqlCatalog {
 
     /** Whether a table has point-in-time recovery; not cached. */
     boolean hasHistory(String table) {
+        return historyDays(table) > 0;
+    }
+
+    /** For how many days a table keeps its history, or 0; not cached. */
+    public int historyDays(String table) {
         try {
-            return store.backups().window(table) != null;
+            RecoveryWindow window = store.backups().window(table);
+            return window == null ? 0 : window.days();
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.NOT_SUPPORTED) {
-                return false;
+                return 0;
             }
             throw QueryException.of(failure);
         }

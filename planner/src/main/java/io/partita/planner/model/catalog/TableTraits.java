@@ -25,6 +25,11 @@ public final class TableTraits {
     /** Marks a key that no statement has declared, so that ADD PRIMARY KEY may replace it. */
     public static final String IMPLIED_KEY_TAG = "partita.implied_key";
 
+    /** The option of CREATE TABLE, and its value, by which a table gets no implied key. */
+    public static final String KEY_OPTION = "primary_key";
+
+    public static final String NO_KEY = "none";
+
     /** Marks an identity column that goes on above the values that statements give it. */
     public static final String AUTO_INCREMENT_TAG = "partita.auto_increment";
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** The parts of a run, in their order. */
 enum BenchmarkSection {
     START,
+    TESTING,
     YARDSTICKS,
     PLANNING,
     TOOLS,
@@ -63,6 +64,7 @@ enum BenchmarkSection {
     void run(Settings settings, Report report, Path directory) throws Exception {
         switch (this) {
             case START -> new ColdStart(settings, report).run();
+            case TESTING -> TestServerStart.run(settings, report);
             case YARDSTICKS -> new Yardsticks(settings, report, directory).run();
             case PLANNING -> new Planning(settings, report).run();
             case TOOLS -> new ToolPlanning(report).run();

@@ -1,14 +1,19 @@
 package io.partita.shell.console;
 
+import io.partita.jdbc.error.Printable;
+import io.partita.shell.encoding.FileName;
 import io.partita.shell.session.CatalogNames;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.session.Session;
+import io.partita.shell.session.ShellCommand;
 import io.partita.shell.text.FirstWord;
 import io.partita.shell.text.ScriptStep;
 import io.partita.shell.text.StatementAssembler;
 import java.io.IOException;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jline.reader.EndOfFileException;
 import org.jline.reader.LineReader;
@@ -26,12 +31,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Console {
     private static final String PROMPT = "partita> ";
+    private static final String TRANSACTION_PROMPT = "partita*> ";
     private static final Set<String> DEFINITIONS = Set.of("CREATE", "DROP", "ALTER");
 
     private final Terminal terminal;
     private final Session session;
     private final CatalogNames names;
     private final LineReader reader;
+    private String lastStatement = "";
+
+    /** The text from the editor, which the next prompt offers. */
+    private String edited = "";
 
     /**
      * @param history where lines are remembered; null for nowhere
@@ -63,7 +73,9 @@ public final class Console {
         terminal.writer().println("\\? for help, \\q to leave; statements end with ;");
         while (!session.hasEnded()) {
             try {
-                execute(reader.readLine(PROMPT));
+                String offered = edited;
+                edited = "";
+                execute(reader.readLine(session.isInTransaction() ? TRANSACTION_PROMPT : PROMPT, null, offered));
             } catch (UserInterruptException e) {
                 terminal.writer().println("(\\q or Ctrl-D leaves)");
             } catch (EndOfFileException e) {
@@ -77,15 +89,32 @@ public final class Console {
         List<ScriptStep> steps = StatementAssembler.split(text);
         SignalHandler before = terminal.handle(Signal.INT, signal -> session.cancel());
         try {
-            session.run(steps);
+            String[] words = text.strip().replaceFirst(";$", "").split("\\s+", 2);
+            if (steps.size() == 1 && ShellCommand.of(words[0]).equals(Optional.of(ShellCommand.EDIT))) {
+                edit(words.length > 1 ? words[1] : "");
+            } else {
+                session.run(steps);
+            }
         } finally {
             terminal.handle(Signal.INT, before);
         }
         for (ScriptStep step : steps) {
-            if (step instanceof ScriptStep.Statement statement
-                    && DEFINITIONS.contains(FirstWord.of(statement.text()))) {
-                names.forget();
+            if (step instanceof ScriptStep.Statement statement) {
+                lastStatement = statement.text() + ";";
+                if (DEFINITIONS.contains(FirstWord.of(statement.text()))) {
+                    names.forget();
+                }
             }
+        }
+    }
+
+    /** The text is not executed at once, so leaving the editor does not repeat a write. */
+    private void edit(String file) {
+        ExternalEditor editor = ExternalEditor.of(System.getenv());
+        try {
+            edited = file.isEmpty() ? editor.edit(lastStatement) : editor.edit(FileName.path(file));
+        } catch (IOException | InvalidPathException failure) {
+            terminal.writer().println("nothing was edited: " + Printable.line(String.valueOf(failure.getMessage())));
         }
     }
 }

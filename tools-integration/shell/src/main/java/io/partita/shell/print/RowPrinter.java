@@ -14,6 +14,11 @@ public interface RowPrinter {
     /** Prints the rows that it holds back, because the next one may take long. */
     default void flush() {}
 
+    /** Marks the place of rows that are left out. Only the formats for people leave rows out. */
+    default void gap(long rows) {
+        throw new UnsupportedOperationException("this format shows all rows");
+    }
+
     /** The last row has come. */
     void end();
 

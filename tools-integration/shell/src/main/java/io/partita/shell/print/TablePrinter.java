@@ -20,6 +20,7 @@ public final class TablePrinter implements RowPrinter {
     private final List<List<Cell>> held = new ArrayList<>();
     private List<String> labels = List.of();
     private int charsHeld;
+    private long leftOut;
     private int[] widths = {};
     private boolean begun;
     private boolean hasCut;
@@ -57,6 +58,13 @@ public final class TablePrinter implements RowPrinter {
         }
     }
 
+    /** The gap waits among the rows, as one without cells. */
+    @Override
+    public void gap(long rows) {
+        leftOut = rows;
+        row(List.of());
+    }
+
     @Override
     public void flush() {
         if (!begun) {
@@ -78,7 +86,7 @@ public final class TablePrinter implements RowPrinter {
         begun = true;
         widths = labels.stream().mapToInt(DisplayText::width).toArray();
         for (List<Cell> cells : held) {
-            for (int i = 0; i < widths.length; i++) {
+            for (int i = 0; i < cells.size(); i++) {
                 widths[i] = Math.max(widths[i], DisplayText.width(cells.get(i).display()));
             }
         }
@@ -128,7 +136,10 @@ public final class TablePrinter implements RowPrinter {
     }
 
     private void print(List<Cell> cells) {
-        if (!fits) {
+        if (cells.isEmpty()) {
+            expanded.gap(leftOut);
+            return;
+        } else if (!fits) {
             expanded.row(cells);
             return;
         }

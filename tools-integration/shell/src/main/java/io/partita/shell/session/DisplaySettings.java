@@ -1,5 +1,6 @@
 package io.partita.shell.session;
 
+import io.partita.shell.print.ClippedPrinter;
 import io.partita.shell.print.CsvPrinter;
 import io.partita.shell.print.ExpandedPrinter;
 import io.partita.shell.print.JsonLinesPrinter;
@@ -17,6 +18,8 @@ public final class DisplaySettings {
     private boolean timing;
     private boolean plan;
     private boolean rawText;
+    private int mostRows;
+    private boolean isWritingFile;
 
     /** The forms of rows. */
     public enum Format {
@@ -39,13 +42,31 @@ public final class DisplaySettings {
         return new DisplaySettings(() -> 0, false);
     }
 
-    RowPrinter printer(PrintWriter output) {
+    /** @param mayClip whether a long table may show only its first and last rows */
+    RowPrinter printer(PrintWriter output, boolean mayClip) {
         return switch (format) {
             case CSV -> new CsvPrinter(output, "\n", rawText);
             case JSON -> new JsonLinesPrinter(output);
             case TABLE ->
-                expanded ? new ExpandedPrinter(output, styled) : new TablePrinter(output, columns.getAsInt(), styled);
+                mayClip && mostRows > 0 && !isWritingFile ? new ClippedPrinter(table(output), mostRows) : table(output);
         };
+    }
+
+    private RowPrinter table(PrintWriter output) {
+        boolean hasStyle = styled && !isWritingFile;
+        return expanded
+                ? new ExpandedPrinter(output, hasStyle)
+                : new TablePrinter(output, isWritingFile ? 0 : columns.getAsInt(), hasStyle);
+    }
+
+    /** Sets how many rows of a query a table shows; 0 for all. */
+    public void setMostRows(int newMostRows) {
+        mostRows = newMostRows;
+    }
+
+    /** A file gets all rows, uncut and without colours. */
+    void setWritingFile(boolean newWritingFile) {
+        isWritingFile = newWritingFile;
     }
 
     /** Whether the output is for a person, who wants to see counts, and not for a program. */

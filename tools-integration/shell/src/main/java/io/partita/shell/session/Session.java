@@ -1,9 +1,11 @@
 package io.partita.shell.session;
 
+import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.error.Printable;
 import io.partita.shell.encoding.DeclaredEncoding;
 import io.partita.shell.encoding.FileName;
 import io.partita.shell.encoding.ScriptText;
+import io.partita.shell.help.SyntaxHelp;
 import io.partita.shell.print.Style;
 import io.partita.shell.session.DisplaySettings.Format;
 import io.partita.shell.text.CopyLines;
@@ -22,6 +24,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private static final int DEEPEST_INCLUDE = 16;
 
+    private final Connection connection;
     private final DisplaySettings settings;
     private final PrintWriter output;
     private final PrintWriter errors;
@@ -52,6 +56,7 @@ public final class Session {
      * @param errors errors and warnings; may be the output too
      */
     public Session(Connection connection, DisplaySettings settings, PrintWriter output, PrintWriter errors) {
+        this.connection = connection;
         this.settings = settings;
         this.output = output;
         this.errors = errors;
@@ -72,6 +77,20 @@ public final class Session {
     /** Whether somebody has asked to leave. */
     public boolean hasEnded() {
         return ended;
+    }
+
+    /** Whether a transaction is open. A lost connection has none. */
+    public boolean isInTransaction() {
+        try {
+            return connection.unwrap(PartitaConnection.class).isInTransaction();
+        } catch (SQLException closed) {
+            return false;
+        }
+    }
+
+    /** Closes the file of {@code \o}, if there is one. */
+    public void closeOutput() {
+        runner.results().closeFile();
     }
 
     /** Stops the statement that is running; any thread may call it. */
@@ -95,7 +114,9 @@ public final class Session {
         Supplier<Reader> outer = followingData;
         followingData = () -> new CopyLines(script, assembler);
         try {
-            return run(script, assembler, name);
+            return ScriptDialect.during(script, connection, () -> run(script, assembler, name));
+        } catch (SQLException refused) {
+            return complain((name.isEmpty() ? "" : name + ":1: ") + refused.getMessage());
         } finally {
             followingData = outer;
         }
@@ -169,6 +190,21 @@ public final class Session {
     private boolean runCommand(ShellCommand command, String argument, String place) {
         switch (command) {
             case HELP -> output.println(ShellCommand.help());
+            case SYNTAX -> {
+                return argument.isEmpty() ? runCommand(ShellCommand.HELP, "", place) : syntax(argument, place);
+            }
+            case OUTPUT -> {
+                return redirect(argument, place);
+            }
+            case MOST_ROWS -> {
+                if (!argument.matches("off|[1-9][0-9]{0,4}")) {
+                    return complain(place + "\\maxrows takes a number from 1 to 99999, or off");
+                }
+                settings.setMostRows(argument.equals("off") ? 0 : Integer.parseInt(argument));
+            }
+            case EDIT -> {
+                return complain(place + "\\e works only when you type it alone at the prompt");
+            }
             case QUIT -> ended = true;
             case DESCRIBE -> {
                 return describe(argument, place);
@@ -206,6 +242,38 @@ public final class Session {
         return true;
     }
 
+    private boolean syntax(String subject, String place) {
+        try {
+            SyntaxHelp help = SyntaxHelp.ofBundledManual();
+            Optional<String> text = help.about(subject);
+            text.ifPresent(output::print);
+            return text.isPresent()
+                    || complain(place + "there is no statement " + subject
+                            + "; \\df lists functions, and statements begin with:\n"
+                            + help.statements().stripTrailing());
+        } catch (IOException e) {
+            return complain(place + "cannot read the manual in partita.jar: " + e.getMessage());
+        }
+    }
+
+    private boolean redirect(String argument, String place) {
+        String file = argument.replaceFirst("^(['\"])(.+)\\1$", "$2");
+        try {
+            if (argument.startsWith("|")) {
+                return complain(place + "\\o starts no program; pipe the output of partita sql -e instead");
+            } else if (file.isEmpty()) {
+                closeOutput();
+            } else {
+                runner.results().sendTo(FileName.path(file));
+            }
+            return true;
+        } catch (NoSuchFileException e) {
+            return complain(place + "there is no folder for " + file);
+        } catch (IOException | InvalidPathException e) {
+            return complain(place + "cannot write " + e.getMessage());
+        }
+    }
+
     /** Translates a pattern of psql, which has * and ? as wildcards and may be in quotes. */
     private static String like(String pattern) {
         String like =
@@ -240,7 +308,7 @@ public final class Session {
         try {
             if (!copy.loads()) {
                 return file == null
-                        ? runner.copyOut(copy.statement(), output, place)
+                        ? runner.copyOut(copy.statement(), runner.results().writer(), place)
                         : copyToFile(copy.statement(), FileName.path(file), place);
             } else if (file == null && followingData == null) {
                 return complain(

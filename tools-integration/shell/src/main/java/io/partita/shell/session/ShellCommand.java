@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 /** The commands that the shell itself understands. */
 public enum ShellCommand {
     HELP("\\?", "", "this help; also help"),
+    SYNTAX("\\h", "STATEMENT", "the syntax of a statement, such as \\h SELECT"),
     DESCRIBE("\\d", "[TABLE]", "the tables and views, or the columns, key and indexes of one"),
     TABLES("\\dt", "[PATTERN]", "the tables, or those that match a pattern such as ord*"),
     VIEWS("\\dv", "[PATTERN]", "the views"),
@@ -15,8 +16,11 @@ public enum ShellCommand {
     FUNCTIONS("\\df", "[NAME]", "the functions, or those whose names begin so"),
     EXPANDED("\\x", "[on|off]", "each column on its own line, uncut"),
     FORMAT("\\format", "table|csv|json", "the format of rows"),
+    MOST_ROWS("\\maxrows", "NUMBER|off", "how many rows of a long result a table shows"),
+    OUTPUT("\\o", "[FILE]", "write results to a file, or no longer"),
     TIMING("\\timing", "[on|off]", "the time and units after each statement"),
     PLAN("\\plan", "[on|off]", "the access path after each statement"),
+    EDIT("\\e", "[FILE]", "edit the last statement, or a file, in $EDITOR"),
     INCLUDE("\\i", "FILE", "run a script"),
     COPY("\\copy", "TABLE FROM|TO FILE", "load or write a file, with the options of COPY"),
     QUIT("\\q", "", "leave; also exit, quit or Ctrl-D");
@@ -34,9 +38,11 @@ public enum ShellCommand {
     }
 
     /** The command of a word such as {@code \timing}. */
-    static Optional<ShellCommand> of(String word) {
+    public static Optional<ShellCommand> of(String word) {
         String usual = switch (word) {
-            case "\\help", "\\h" -> HELP.word;
+            case "\\help" -> SYNTAX.word;
+            case "\\edit" -> EDIT.word;
+            case "\\out" -> OUTPUT.word;
             case "\\quit", "\\exit" -> QUIT.word;
             case "\\include" -> INCLUDE.word;
             // In psql, a plus asks for all details, which these lists always have.
@@ -47,7 +53,7 @@ public enum ShellCommand {
                 .findFirst();
     }
 
-    /** Ends the message about an unknown command. For commands of psql, it names what to use instead. */
+    /** Ends the message about an unknown command. For commands of psql and SQLite, it names what to use instead. */
     static String adviceFor(String word) {
         return switch (word.replace("+", "")) {
             case "\\restrict", "\\unrestrict" -> ", which pg_dump writes for psql; leave it out";
@@ -55,8 +61,16 @@ public enum ShellCommand {
                 "; a shell has one database, which its command line names: partita sql DATABASE";
             case "\\dn" -> "; there are no schemas, and \\dt lists all tables";
             case "\\du", "\\dg", "\\dp" -> "; partita user list shows the users of a server and their policies";
-            case "\\o" -> "; partita import reads files, and partita export writes them";
-            case "\\pset", "\\a" -> "; \\format sets the format of rows";
+            case ".tables" -> "; \\dt lists the tables";
+            case ".schema" -> "; \\d TABLE describes a table, and partita dump --schema-only prints all definitions";
+            case ".indexes", ".indices" -> "; \\di lists the indexes";
+            case ".quit", ".exit", ".q" -> "; \\q leaves";
+            case ".read" -> "; \\i FILE runs a script";
+            case ".output", ".once" -> "; \\o FILE writes results to a file";
+            case ".timer" -> "; \\timing shows the time of each statement";
+            case ".dump" -> "; partita dump DATABASE prints a database";
+            case ".import" -> "; \\copy and partita import load files";
+            case "\\pset", "\\a", ".mode" -> "; \\format sets the format of rows";
             default -> "; \\? lists them";
         };
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Executes statements and shows what comes of them. For one thread; any thread may cancel. */
 final class StatementRunner {
-    private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW");
+    private static final Set<String> DESCRIPTIONS = Set.of("EXPLAIN", "SHOW", "DESCRIBE", "DESC");
     private static final Set<String> WRITES =
             Set.of("INSERT", "UPSERT", "REPLACE", "UPDATE", "DELETE", "MERGE", "WITH", "TRUNCATE", "FROM", "COPY");
     /** What EXPLAIN and SHOW CREATE TABLE call the column that holds lines of text. */
@@ -36,6 +36,7 @@ final class StatementRunner {
     private final DisplaySettings settings;
     private final PrintWriter output;
     private final PrintWriter errors;
+    private final ResultOutput results;
     private final LongSupplier nanoseconds;
     private volatile @Nullable Statement running;
 
@@ -49,6 +50,7 @@ final class StatementRunner {
         this.settings = settings;
         this.output = output;
         this.errors = errors;
+        this.results = new ResultOutput(output, settings);
         this.nanoseconds = nanoseconds;
     }
 
@@ -96,6 +98,11 @@ final class StatementRunner {
                 }
             }
             showCost(statement, (nanoseconds.getAsLong() - start) / 1e6);
+            if (results.hasFailed()) {
+                results.closeFile();
+                fail(place + "ERROR: the file of \\o is incomplete, and was closed; check the free space of the disk");
+                return false;
+            }
             return true;
         } catch (SQLException e) {
             fail(place + FailureText.of(e, text));
@@ -114,6 +121,10 @@ final class StatementRunner {
             statement.setProgressListener(progress);
             return call.execute(statement);
         }
+    }
+
+    ResultOutput results() {
+        return results;
     }
 
     /** Stops the statement that is running, if there is one. */
@@ -136,17 +147,17 @@ final class StatementRunner {
             showLines(rows, labels.size());
             return;
         }
-        RowPrinter printer = settings.printer(output);
+        boolean follows = FOLLOWING.matcher(text).find();
+        RowPrinter printer = settings.printer(results.writer(), !follows && !DESCRIPTIONS.contains(FirstWord.of(text)));
         printer.columns(labels);
         long count = 0;
-        boolean follows = FOLLOWING.matcher(text).find();
         while (rows.next()) {
             printer.row(reader.cells());
             count++;
             if (follows) {
                 printer.flush();
                 // This flushes the output. A reader that has gone, such as head, ends the query.
-                if (output.checkError()) {
+                if (results.writer().checkError()) {
                     break;
                 }
             }
@@ -154,13 +165,13 @@ final class StatementRunner {
         printer.end();
         printer.notes().forEach(this::warn);
         if (settings.isForPeople()) {
-            output.println(count == 1 ? "(1 row)" : String.format(Locale.ROOT, "(%,d rows)", count));
+            results.writer().println("(" + counted(count, "row") + ")");
         }
     }
 
     private void showLines(ResultSet rows, int column) throws SQLException {
         while (rows.next()) {
-            output.println(rows.getString(column));
+            results.writer().println(rows.getString(column));
         }
     }
 
@@ -171,7 +182,7 @@ final class StatementRunner {
         if (!WRITES.contains(FirstWord.of(text))) {
             output.println("OK");
         } else {
-            output.println(count == 1 ? "OK, 1 row" : String.format(Locale.ROOT, "OK, %,d rows", count));
+            output.println("OK, " + counted(count, "row"));
         }
     }
 
@@ -187,18 +198,22 @@ final class StatementRunner {
             ConsumedUnits units = statement.unwrap(PartitaStatement.class).consumed();
             dim(String.format(
                     Locale.ROOT,
-                    "Time: %,.1f ms, %s read units, %s write units, %,d requests, %,d items read, %,d returned",
+                    "Time: %,.1f ms, %s, %s, %s, %s read, %,d returned",
                     milliseconds,
-                    number(units.readUnits()),
-                    number(units.writeUnits()),
-                    units.requests(),
-                    units.itemsRead(),
+                    counted(units.readUnits(), "read unit"),
+                    counted(units.writeUnits(), "write unit"),
+                    counted(units.requests(), "request"),
+                    counted(units.itemsRead(), "item"),
                     units.itemsReturned()));
         }
         if (settings.plan()) {
             String plan = statement.unwrap(PartitaStatement.class).plan();
             dim(plan == null ? "(no plan)" : plan.stripTrailing());
         }
+    }
+
+    private static String counted(Number count, String noun) {
+        return number(count.doubleValue()) + " " + noun + (count.doubleValue() == 1 ? "" : "s");
     }
 
     private static String number(double units) {

@@ -2,6 +2,7 @@ package io.partita.shell.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +18,11 @@ public final class StatementAssembler {
     public static final int MAX_LENGTH = 1 << 20;
 
     private static final Pattern COMMAND_WORD =
-            Pattern.compile("(?i)\\s*+(?:(exit|quit)|help(?: [\\w ]*+)?)\\s*+;?\\s*+");
+            Pattern.compile("(?i)\\s*+(?:(exit|quit)|help( [\\w ]*+)?)\\s*+;?\\s*+");
+
+    /** A backslash, or the dot of SQLite's commands, which would otherwise wait for a semicolon. */
+    private static final Pattern COMMAND_MARK = Pattern.compile("\\p{javaWhitespace}*+(?:\\\\|\\.[a-z])");
+
     private static final Pattern AFTER_LINE_BREAK = Pattern.compile("(?<=\n)|(?<=\r)(?!\n)");
 
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{Nd}_]*+)?\\$");
@@ -104,7 +109,7 @@ public final class StatementAssembler {
     }
 
     private static @Nullable String command(String line) {
-        return line.stripLeading().startsWith("\\") ? line.strip() : commandOfWord(line);
+        return COMMAND_MARK.matcher(line).lookingAt() ? line.strip() : commandOfWord(line);
     }
 
     private static @Nullable String commandOfWord(CharSequence line) {
@@ -112,7 +117,8 @@ public final class StatementAssembler {
         if (!word.matches()) {
             return null;
         }
-        return word.group(1) == null ? "\\?" : "\\q";
+        String subject = Objects.requireNonNullElse(word.group(2), "").strip();
+        return word.group(1) != null ? "\\q" : subject.isEmpty() ? "\\?" : "\\h " + subject;
     }
 
     private void read(String part, int lookAhead, List<ScriptStep> steps) {

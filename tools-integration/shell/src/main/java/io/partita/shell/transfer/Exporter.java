@@ -186,7 +186,8 @@ public final class Exporter {
 
     private void checkOutput() throws IOException {
         if (output.checkError()) {
-            throw new IOException("cannot write the output; check the free space of the disk");
+            throw new IOException(
+                    "cannot write to the file or to standard output, so the export is incomplete; check the free space of the disk");
         }
     }
 }

@@ -158,7 +158,7 @@ class SessionTest {
 
         assertThat(output.toString())
                 .contains("timing is on\nplan is on\n")
-                .containsPattern("Time: [0-9.,]+ ms, 0.5 read units, 0 write units, 1 requests")
+                .containsPattern("Time: [0-9.,]+ ms, 0.5 read units, 0 write units, 1 request, 1 item read")
                 .contains("KeyLookup");
     }
 
@@ -338,6 +338,57 @@ class SessionTest {
         type("SELECT '\007' FROM \"a\033[2J\";");
         type("\\i b\033[2J");
         assertThat(errors.toString()).contains("a\\u001b[2J", "b\\u001b[2J").doesNotContain("\033", "\007");
+    }
+
+    @Test
+    void indentsANestedValue() {
+        type("\\x\nSELECT {'a': [1E-9, E'\\u009b']} AS v;");
+
+        assertThat(output.toString()).contains("""
+                 v | {
+                   |   "a": [
+                   |     0.000000001,
+                   |     "\\u009b"
+                   |   ]
+                   | }
+                """);
+    }
+
+    @Test
+    void clipsOnlyTablesThatAreTooLong() {
+        type(
+                "\\maxrows 3\nSELECT * FROM GENERATE_SERIES(1, 3); DESCRIBE things;\n\\format csv\nSELECT * FROM GENERATE_SERIES(1, 9);");
+        assertThat(output.toString()).doesNotContain("more");
+
+        type("\\format table\n\\x\nSELECT * FROM GENERATE_SERIES(1, 9);");
+        assertThat(output.toString())
+                .containsSubsequence("[ row 2 ]", "6 more", "[ row 9 ]", "(9 rows)")
+                .doesNotContain("[ row 3 ]");
+    }
+
+    @Test
+    void writesWholeResultsToAFileUntilItIsClosed(@TempDir Path folder) {
+        Path file = folder.resolve("two words.txt");
+
+        assertThat(type("\\maxrows 1\n\\o '" + file + "'\nSELECT size FROM things WHERE id = 'a';\n\\o\nSELECT 4711;"))
+                .isTrue();
+
+        assertThat(file).hasContent(" size\n------\n    1\n    2\n(2 rows)\n");
+        assertThat(output.toString()).contains("4711").doesNotContain("size");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "\\o nowhere/a.txt,there is no folder",
+        "\\o |less,starts no program",
+        "\\e,at the prompt",
+        "\\maxrows 0,takes a number",
+        ".schema things,\\d TABLE",
+        ".nothing,\\? lists"
+    })
+    void namesTheCureForACommandThatCannotRun(String line, String cure) {
+        assertThat(type(line)).isFalse();
+        assertThat(errors.toString()).contains(cure);
     }
 
     private boolean type(String text) {

@@ -24,6 +24,7 @@ class MatrixTest {
     private static final Path FILES = Path.of("src/test/resources/combinations");
     private static final Pattern CHOSEN = Pattern.compile(System.getProperty("matrix.cell", ""));
     private static final List<String> PROPERTIES = List.of("", "tablePrefix=shop_");
+    private static final boolean DUMPS_EACH_CELL = Boolean.getBoolean("matrix.dumps");
     private static final String ALL_BUT = "all but ";
     private static final String ROWS =
             "INSERT INTO $t (k, part, name, n) VALUES (1, 1, 'ann', 10), (2, 1, 'bob', 20), (3, 2, 'cy', 30)";
@@ -67,10 +68,27 @@ class MatrixTest {
                     answers.addAll(contents(client));
                     runs.add(answers);
                     assertThat(answers).containsExactlyElementsOf(runs.get(0));
+                    if (statement.title().equals("dump") || (DUMPS_EACH_CELL && runs.size() == 1)) {
+                        checkDump(client, store, files);
+                    }
                 } catch (Exception | AssertionError failure) {
                     throw new AssertionError(
                             statement.title() + " on " + table.title() + ", " + store + " " + properties, failure);
                 }
+            }
+        }
+    }
+
+    /** The dump loads into an empty database, which then has the same rows and the same dump. */
+    private static void checkDump(Client source, Store store, Path files) throws Exception {
+        source.run("partita dump -o $files/source.sql");
+        try (Client copy = new Client(store.inMemory(), files, "")) {
+            copy.run("partita sql -f $files/source.sql");
+            copy.run("partita dump -o $files/copy.sql");
+            assertThat(files.resolve("copy.sql")).hasSameTextualContentAs(files.resolve("source.sql"));
+            for (String table : source.tables()) {
+                assertThat(copy.run("SELECT * FROM " + table).text())
+                        .isEqualTo(source.run("SELECT * FROM " + table).text());
             }
         }
     }

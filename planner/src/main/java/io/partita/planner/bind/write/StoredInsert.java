@@ -1,0 +1,88 @@
+package io.partita.planner.bind.write;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Statement;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * An INSERT with the hint STORED, as a dump has it. Its values are stored as they are written: no column converts them, and no default
+ * fills a gap. Keys, constraints and generated columns apply.
+ */
+public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable table) {
+    public static final String HINT = "STORED";
+
+    static boolean isAskedFor(Statement.Insert insert) {
+        return insert.hints().stream().anyMatch(hint -> hint.name().equals(HINT));
+    }
+
+    BoundStatement bind() {
+        if (insert.kind() != Statement.InsertKind.INSERT
+                || insert.hints().size() > 1
+                || !insert.hints().get(0).arguments().isEmpty()
+                || insert.onConflict().isPresent()
+                || insert.returning().isPresent()) {
+            throw otherForm();
+        }
+        return BoundStatement.of(new WritePlan.Put(
+                table,
+                items(),
+                null,
+                RowDefaults.NONE,
+                WritePlan.Conflict.FAIL,
+                WritePlan.ConflictTarget.KEY,
+                null,
+                null));
+    }
+
+    private List<Scalar> items() {
+        ExpressionBinder values = new ExpressionBinder(binding, null);
+        if (insert.source() instanceof Statement.InsertValue value
+                && value.value() instanceof Expression.ListLiteral list
+                && !list.elements().isEmpty()) {
+            return list.elements().stream().map(values::bindValue).toList();
+        } else if (insert.source() instanceof Statement.InsertRows rows
+                && !rows.columns().isEmpty()) {
+            TableScope scope = new TableScope(binding, table, null);
+            List<String> columns = rows.columns().stream()
+                    .map(name -> scope.attribute(name, Use.ASSIGNED))
+                    .distinct()
+                    .toList();
+            return rows.rows().stream().map(row -> item(columns, row, values)).toList();
+        }
+        throw otherForm();
+    }
+
+    private static Scalar item(List<String> columns, Expression.RowValue row, ExpressionBinder values) {
+        if (row.elements().size() != columns.size()) {
+            throw BindingRefusals.invalid(
+                    "this row has " + row.elements().size() + " values for " + columns.size() + " columns",
+                    row.position());
+        }
+        List<Scalar> operands = new ArrayList<>();
+        for (int i = 0; i < columns.size(); i++) {
+            operands.add(new Scalar.Constant(AttributeValue.of(columns.get(i))));
+            operands.add(values.bindValue(row.elements().get(i)));
+        }
+        return new Scalar.Call(ScalarFunctions.MAP, operands);
+    }
+
+    private QueryException otherForm() {
+        return BindingRefusals.invalid(
+                "the hint STORED takes INSERT INTO t (a, b) VALUES (..), .. or INSERT INTO t VALUE [{..}, ..], without other hints or clauses",
+                insert.hints().get(0).position());
+    }
+}

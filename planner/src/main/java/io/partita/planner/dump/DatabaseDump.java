@@ -1,0 +1,104 @@
+package io.partita.planner.dump;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Writes a database as a script in the dialect {@code sql}. The text depends only on the definitions and the rows.
+ *
+ * <p>The rows are of one moment if the source reads them in one snapshot. Definitions have no snapshots, so they are read before and
+ * after the rows, and the dump fails if they differ. The positions of sequences are those after the rows, so no row is ahead of its sequence.
+ *
+ * @param <E> the failure of a query
+ */
+public record DatabaseDump<E extends Exception>(
+        SqlCatalog catalog, SessionOptions options, Source<E> source, Writer script) {
+    /** The shell reads a script that begins with this line in that dialect. */
+    private static final String FIRST_LINE = "-- dialect: sql\n";
+
+    /** The connection that reads the rows. */
+    public interface Source<E extends Exception> {
+        /** Executes a query, and hands the first column of each row to the action. */
+        void read(String query, ValueAction action) throws E, IOException;
+
+        /** Reports the rows of all tables so far, and an estimate of their total. */
+        void at(long rows, long total);
+    }
+
+    /** Takes the value of one row. */
+    @FunctionalInterface
+    public interface ValueAction {
+        void accept(AttributeValue value) throws IOException;
+    }
+
+    /** Writes the script, and returns warnings about what it does not recreate. */
+    public List<String> write(boolean hasRows) throws E, IOException {
+        DumpedSchema schema = DumpedSchema.read(catalog, options, hasRows);
+        requireReadable(SystemTable.VIEWS);
+        requireReadable(SystemTable.TYPES);
+        script.write(
+                FIRST_LINE + "-- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE\n");
+        writeStatements(schema.beforeRows());
+        if (hasRows) {
+            writeRows(schema.tables());
+        }
+        DumpedSchema afterwards = DumpedSchema.read(catalog, options, hasRows);
+        if (!afterwards.hasDefinitionsOf(schema)) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_CONFLICT,
+                    "another client has changed a definition during the dump; run the dump again");
+        }
+        writeStatements(hasRows ? afterwards.positions() : List.of());
+        writeStatements(schema.afterRows());
+        script.write("\n-- End of the dump.\n");
+        script.flush();
+        List<String> warnings = new ArrayList<>(schema.warnings());
+        if (hasRows && !catalog.isOnCurrentEngine()) {
+            warnings.add(
+                    "this database has no snapshots, so the dump is of one moment only if no client has written meanwhile");
+        }
+        return warnings;
+    }
+
+    /** The catalog shows no views or types to a user who may not read them. This query fails instead. */
+    private void requireReadable(SystemTable table) throws E, IOException {
+        if (catalog.tableNames().contains(table.tableName())) {
+            source.read("SELECT /*+ SCAN(allow) */ name FROM " + table.tableName() + " LIMIT 1", name -> {});
+        }
+    }
+
+    private void writeRows(List<SqlTable> tables) throws E, IOException {
+        long total = tables.stream()
+                .mapToLong(table -> table.description().size().items())
+                .sum();
+        AtomicLong done = new AtomicLong();
+        for (SqlTable table : tables) {
+            DumpedRows rows = new DumpedRows(table, script);
+            source.read(rows.query(), item -> {
+                rows.add(((AttributeValue.MapValue) item).entries());
+                source.at(done.incrementAndGet(), total);
+            });
+            rows.end();
+        }
+    }
+
+    private void writeStatements(List<String> statements) throws IOException {
+        for (String statement : statements) {
+            script.append('\n').append(statement).append(";\n");
+        }
+    }
+
+    static String comment(String statement) {
+        return "-- " + statement.replaceAll("\\R", "\n-- ");
+    }
+}

@@ -1,0 +1,113 @@
+package io.partita.planner.dump;
+
+import io.partita.engine.api.system.SystemTable;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.UserType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * All definitions of a database as the store has them now, as statements in an order that runs.
+ *
+ * @param positions the statements that set the sequences
+ * @param warnings what the statements do not recreate
+ */
+record DumpedSchema(
+        List<SqlTable> tables,
+        List<String> beforeRows,
+        List<String> afterRows,
+        List<String> positions,
+        List<String> warnings) {
+
+    static DumpedSchema read(SqlCatalog catalog, SessionOptions options, boolean hasRows) {
+        catalog.invalidateAll();
+        List<SqlTable> tables = catalog.tableNames().stream()
+                .filter(name -> !SystemTable.contains(name))
+                .map(name -> requireReadable(catalog.settled(catalog.table(name), false, options)))
+                .toList();
+        DumpedSequences sequences = new DumpedSequences(catalog.sequences().all(), tables);
+        List<String> before = new ArrayList<>(types(catalog, tables));
+        List<String> after = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        before.addAll(sequences.creation());
+        for (SqlTable table : tables) {
+            DumpedTable dumped = new DumpedTable(table, catalog, sequences);
+            before.addAll(dumped.creation());
+            after.addAll(dumped.constraints(hasRows));
+            dumped.omissions().ifPresent(warnings::add);
+        }
+        after.addAll(DumpedViews.creation(catalog, warnings::add));
+        return new DumpedSchema(tables, before, after, sequences.positions(), warnings);
+    }
+
+    /** Whether another reading has the same definitions. Auto scaling and sequences may have gone on. */
+    boolean hasDefinitionsOf(DumpedSchema other) {
+        return versions().equals(other.versions())
+                && afterRows.equals(other.afterRows)
+                && beforeRows.size() == other.beforeRows.size();
+    }
+
+    private Map<String, List<Object>> versions() {
+        return tables.stream()
+                .collect(Collectors.toMap(
+                        SqlTable::name,
+                        table -> List.of(
+                                table.description().created(),
+                                table.description().schemaStatus().version())));
+    }
+
+    /** A dump without the rules of a table would look complete. */
+    private static SqlTable requireReadable(SqlTable table) {
+        table.schemaWarning().ifPresent(fault -> {
+            throw new QueryException(QueryErrorCode.INVALID_DEFINITION, fault);
+        });
+        if (SystemTable.holdsDriverState(table.name())) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_DEFINITION,
+                    "\"" + table.name()
+                            + "\" belongs to the tables of a prefix; dump each prefix by itself, with the property tablePrefix");
+        }
+        return table.writable(Position.NONE);
+    }
+
+    /** A restored table may have the only copy of a type. */
+    private static List<String> types(SqlCatalog catalog, List<SqlTable> tables) {
+        Map<String, UserType> types = new TreeMap<>(catalog.types().all());
+        tables.forEach(table ->
+                table.rules().declarations().types().values().forEach(type -> types.putIfAbsent(type.name(), type)));
+        return types.values().stream()
+                .map(type -> type instanceof Domain domain ? domain(domain) : enumType((EnumType) type))
+                .toList();
+    }
+
+    private static String enumType(EnumType type) {
+        return "CREATE TYPE " + TypeName.quoted(type.name()) + " AS ENUM "
+                + type.labels().stream().map(StoredLiteral::text).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String domain(Domain domain) {
+        DeclaredType base = DeclaredType.of(domain.base());
+        StringBuilder text = new StringBuilder("CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS "
+                        + DefinitionText.exactType(base, base.shown()))
+                .append(domain.isRequired() ? " NOT NULL" : "")
+                .append(domain.byDefault() == null ? "" : " DEFAULT " + domain.byDefault());
+        new TreeMap<>(domain.checks())
+                .forEach((name, condition) ->
+                        text.append(" CONSTRAINT " + RuleText.ofName(name) + " CHECK (" + condition + ")"));
+        return text.toString();
+    }
+}

@@ -1,0 +1,104 @@
+package io.partita.planner.dump;
+
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.Replication;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.model.catalog.DefinitionText;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.type.Domain;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The definition of one table: the statements before its rows, and those after them. */
+final class DumpedTable {
+    private final SqlTable table;
+    private final String name;
+    private final DefinitionText text;
+    private final DumpedSequences sequences;
+
+    DumpedTable(SqlTable table, SqlCatalog catalog, DumpedSequences sequences) {
+        this.table = table;
+        this.name = RuleText.ofName(table.name());
+        this.sequences = sequences;
+        this.text = DefinitionText.forDump(
+                catalog.withCapacity(table.definition()),
+                catalog.timeToLive(table.name()),
+                catalog.historyDays(table.name()),
+                sequences.identityOptions(table));
+    }
+
+    static String names(Collection<String> names) {
+        return names.stream().map(RuleText::ofName).collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    List<String> creation() {
+        List<String> statements = new ArrayList<>(List.of(text.statement()));
+        statements.addAll(sequences.after(table));
+        new TreeMap<>(table.rules().declarations().idleIndexes())
+                .forEach((index, columns) -> statements.add(
+                        "CREATE INDEX " + RuleText.ofName(index) + " ON " + name + " USING gin " + names(columns)));
+        String comment = table.definition().schema().comment();
+        if (comment != null) {
+            statements.add("COMMENT ON TABLE " + name + " IS " + StoredLiteral.text(comment));
+        }
+        table.definition().columns().forEach(column -> addDetails(column, statements));
+        return statements;
+    }
+
+    /** A new column takes the default and NOT NULL of its domain, which this one may have dropped. */
+    private void addDetails(ColumnDefinition column, List<String> statements) {
+        String columnName = RuleText.ofName(column.name());
+        if (table.rules().declarations().types().get(column.name()) instanceof Domain domain) {
+            String drop = "ALTER TABLE " + name + " ALTER COLUMN " + columnName + " DROP ";
+            if (domain.byDefault() != null && column.byDefault() == null) {
+                statements.add(drop + "DEFAULT");
+            }
+            if (domain.isRequired() && column.nullability() != ColumnDefinition.Nullability.NOT_NULL) {
+                statements.add(drop + "NOT NULL");
+            }
+        }
+        if (column.comment() != null) {
+            statements.add(
+                    "COMMENT ON COLUMN " + name + "." + columnName + " IS " + StoredLiteral.text(column.comment()));
+        }
+    }
+
+    /**
+     * Checks and foreign keys come after all rows, so that tables may refer to each other. They do not validate the rows, because the
+     * source may have rows that are older than a constraint, or that an SDK has written.
+     */
+    List<String> constraints(boolean hasRows) {
+        return table.rules().constraints().stream()
+                .filter(constraint -> !(constraint instanceof TableConstraint.Unique))
+                .map(constraint -> "ALTER TABLE " + name + " ADD " + text.constraint(constraint)
+                        + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""))
+                .toList();
+    }
+
+    /** Names what the table has, and what no statement sets. */
+    Optional<String> omissions() {
+        TableDefinition definition = table.definition();
+        List<String> lost = new ArrayList<>();
+        if (!TableSchema.otherTags(definition.tags()).isEmpty()) {
+            lost.add("tags");
+        }
+        if (definition.settings().deletionProtected()) {
+            lost.add("deletion protection");
+        }
+        if (!definition.settings().replication().equals(Replication.NONE)) {
+            lost.add("replicas");
+        }
+        return lost.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the dump lacks the " + String.join(" and ", lost) + " of \"" + table.name()
+                        + "\"; restore these settings after the load");
+    }
+}

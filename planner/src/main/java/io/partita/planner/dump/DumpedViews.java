@@ -1,0 +1,63 @@
+package io.partita.planner.dump;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** The statements for the views of a database, each after the views that it reads. */
+final class DumpedViews {
+    private final SqlCatalog catalog;
+    private final Collection<View> views;
+    private final Consumer<String> warnings;
+    private final Set<String> visited = new HashSet<>();
+    private final List<String> statements = new ArrayList<>();
+
+    private DumpedViews(SqlCatalog catalog, Consumer<String> warnings) {
+        this.catalog = catalog;
+        this.views = new TreeMap<>(catalog.views()).values();
+        this.warnings = warnings;
+    }
+
+    static List<String> creation(SqlCatalog catalog, Consumer<String> warnings) {
+        DumpedViews dumped = new DumpedViews(catalog, warnings);
+        dumped.views.forEach(dumped::add);
+        return dumped.statements;
+    }
+
+    private void add(View view) {
+        if (!visited.add(view.name())) {
+            return;
+        }
+        try {
+            List<Column> unused = catalog.columns(view);
+        } catch (QueryException broken) {
+            if (broken.getCause() instanceof StoreException) {
+                throw broken;
+            }
+            warnings.accept("the view \"" + view.name()
+                    + "\" is only a comment in the dump, because it cannot be read: " + broken.getMessage());
+            statements.add(DatabaseDump.comment(view.statement()));
+            return;
+        }
+        // The look at the text spares most pairs of views a binding.
+        String query = view.query().toLowerCase(Locale.ROOT).replace("\"", "");
+        for (View other : views) {
+            if (query.contains(other.name().toLowerCase(Locale.ROOT).replace("\"", ""))
+                    && ViewDefinitionBinder.reads(view, other, catalog)) {
+                add(other);
+            }
+        }
+        statements.add(view.statement());
+    }
+}
