@@ -65,6 +65,9 @@ public final class TableScope implements Scope {
         return table;
     }
 
+/** What the statement calls the table, or null if it has no alias. */
+public @Nullable String alias() { return alias == null ? null : alias.text(); }
+
     /** Whether the name stands for the table: its alias or, without one, its own name. */
     public boolean isTable(Identifier name) {
         String own = alias != null ? alias.text() : view != null ? view.view() : table.name();

@@ -28,21 +28,34 @@ final class RowLabels {
 
     private final Arguments arguments;
     private final IdentityHashMap<TableAccess, String> tables = new IdentityHashMap<>();
-    private final Map<String, Integer> uses = new HashMap<>();
+    
 
     RowLabels(Arguments arguments, RowNode root) {
         this.arguments = arguments;
-        name(root);
+        List<TableAccess> accesses = new ArrayList<>();
+        collect(root, accesses);
+        name(accesses);
     }
 
-    /** Numbers the accesses to one table from the second on. */
-    private void name(RowNode node) {
+    private static void collect(RowNode node, List<TableAccess> accesses) {
+        RowTree.inputs(node).forEach(input -> collect(input, accesses));
         TableAccess access = access(node);
-        RowTree.inputs(node).forEach(this::name);
-        String table = access == null ? null : table(access.path());
-        if (access != null && table != null) {
-            int use = uses.merge(table, 1, Integer::sum);
-            tables.put(access, use == 1 ? table : table + "#" + use);
+        if (access != null && table(access.path()) != null) {
+            accesses.add(access);
+        }
+    }
+
+    /** A table that is read several times goes by its aliases. A name that still repeats is numbered from its second use on. */
+    private void name(List<TableAccess> accesses) {
+        Map<String, Integer> reads = new HashMap<>();
+        accesses.forEach(access -> reads.merge(table(access.path()), 1, Integer::sum));
+        Map<String, Integer> uses = new HashMap<>();
+        for (TableAccess access : accesses) {
+            String table = table(access.path());
+            String alias = access.hints().alias();
+            String name = alias != null && reads.getOrDefault(table, 0) > 1 ? alias : table;
+            int use = uses.merge(name, 1, Integer::sum);
+            tables.put(access, use == 1 ? name : name + "#" + use);
         }
     }
 

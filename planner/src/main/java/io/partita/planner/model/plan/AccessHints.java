@@ -11,28 +11,29 @@ import org.jspecify.annotations.Nullable;
  * @param maxReadUnits 0 if the statement does not say
  * @param only the one segment that is read, or null for all items
  * @param pinsPath whether the statement restricts the choice of its path, so that a new index would not serve it
+ * @param alias what the statement calls the table, for EXPLAIN; or null
  */
 public record AccessHints(
         @Nullable ScanPolicy scanPolicy,
         int segments,
         double maxReadUnits,
         @Nullable Segment only,
-        boolean pinsPath) {
+        boolean pinsPath, @Nullable String alias) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */
     public AccessHints(@Nullable ScanPolicy scanPolicy, int segments, double maxReadUnits) {
-        this(scanPolicy, segments, maxReadUnits, null, false);
+        this(scanPolicy, segments, maxReadUnits, null, false, null);
     }
 
     public AccessHints pinningPath() {
-        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true);
+        return new AccessHints(scanPolicy, segments, maxReadUnits, only, true, alias);
     }
 
     /** One segment of a scan, numbered from 0. */
     public record Segment(int number, int of) {}
 
     public AccessHints withScanPolicy(ScanPolicy policy) {
-        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath);
+        return new AccessHints(policy, segments, maxReadUnits, only, pinsPath, alias);
     }
 }
