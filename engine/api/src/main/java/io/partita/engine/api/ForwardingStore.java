@@ -197,7 +197,10 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
-    public Capacity capacity() {
+    public CallerRights rights(@Nullable String table) { return delegate.rights(table); }
+
+@Override
+public Capacity capacity() {
         return delegate.capacity();
     }
 

@@ -262,6 +262,11 @@ public interface ItemStore extends AutoCloseable {
         return List.of();
     }
 
+    /** The rights of the caller on a table, or with null those that the caller's own policies give on any table. */
+    default CallerRights rights(@Nullable String table) {
+        return CallerRights.UNKNOWN;
+    }
+
     /** The streams of all tables. */
     default Streams streams() {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no streams");

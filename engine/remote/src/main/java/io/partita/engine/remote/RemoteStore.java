@@ -1,5 +1,6 @@
 package io.partita.engine.remote;
 
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backups;
@@ -235,7 +236,10 @@ final class RemoteStore implements ItemStore, SessionDialler {
     }
 
     @Override
-    public Capacity capacity() {
+    public CallerRights rights(@Nullable String table) { return tables.rights(table); }
+
+@Override
+public Capacity capacity() {
         return tables.capacity();
     }
 

@@ -1,5 +1,6 @@
 package io.partita.engine.server;
 
+import io.partita.engine.server.table.DescribeRights;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.api.session.SessionHost;
@@ -109,6 +110,7 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ItemOperations.own(store, states, resources, uploads));
         own.addAll(BackupOperations.own(store, resources));
         own.addAll(ScalingOperations.own(store, resources));
+own.add(new DescribeRights(resources));
         operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,

@@ -1,5 +1,6 @@
 package io.partita.engine.api.scope;
 
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
@@ -221,7 +222,10 @@ public final class PrefixedStore implements ItemStore {
     }
 
     @Override
-    public Capacity capacity() {
+    public CallerRights rights(@Nullable String table) { return store.rights(table == null ? null : prefix.stored(table)); }
+
+@Override
+public Capacity capacity() {
         Capacity capacity = store.capacity();
         return new Capacity() {
             @Override

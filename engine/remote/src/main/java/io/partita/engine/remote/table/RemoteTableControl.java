@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.Dimension;
@@ -356,6 +357,8 @@ public final class RemoteTableControl {
     public Capacity capacity() {
         return capacity;
     }
+
+public CallerRights rights(@Nullable String table) { return RemoteRights.of(nodes, capabilities, table); }
 
     private TableDescription alter(TableUpdate.Alter alter) {
         TableValidation.check(alter.schema());

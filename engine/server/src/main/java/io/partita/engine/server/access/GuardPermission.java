@@ -1,5 +1,6 @@
 package io.partita.engine.server.access;
 
+import io.partita.engine.server.policy.Permissions;
 import static io.partita.engine.server.policy.Action.BATCH_GET_ITEM;
 import static io.partita.engine.server.policy.Action.CONDITION_CHECK_ITEM;
 import static io.partita.engine.server.policy.Action.CREATE_TABLE;
@@ -230,7 +231,10 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     }
 
     @Override
-    public void checkKeepsPolicyAccess(String resource, Policy policy) {
+    public @Nullable Permissions ofUser() { return own.ofUser(); }
+
+@Override
+public void checkKeepsPolicyAccess(String resource, Policy policy) {
         own.checkKeepsPolicyAccess(resource, policy);
     }
 }

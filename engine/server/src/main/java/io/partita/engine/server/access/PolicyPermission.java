@@ -35,7 +35,10 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
     }
 
     @Override
-    public Grant grant(Access access) {
+    public Permissions ofUser() { return permissions; }
+
+@Override
+public Grant grant(Access access) {
         return permissions.grant(new AccessFromAddress(access, peer));
     }
 

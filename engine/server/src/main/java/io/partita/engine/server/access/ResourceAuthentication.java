@@ -159,7 +159,10 @@ public final class ResourceAuthentication implements Authentication {
         }
 
         @Override
-        public void checkKeepsPolicyAccess(String resource, Policy policy) {
+        public @Nullable Permissions ofUser() { return own.ofUser(); }
+
+@Override
+public void checkKeepsPolicyAccess(String resource, Policy policy) {
             if (!under(policy).allows(Access.of(Action.PUT_RESOURCE_POLICY, resource))) {
                 throw new ServiceException(
                         ErrorType.ACCESS_DENIED,

@@ -1,5 +1,7 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.server.policy.Permissions;
+import org.jspecify.annotations.Nullable;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
@@ -86,7 +88,10 @@ public interface Permission {
         return false;
     }
 
-    /** For which items the caller may make an access that names none. */
+    /** The policies of the user who calls, or null on a server without users. */
+default @Nullable Permissions ofUser() { return null; }
+
+/** For which items the caller may make an access that names none. */
     default Grant grant(Access access) {
         return allows(access) ? Grant.ALL_ITEMS : Grant.NO_ITEMS;
     }

@@ -86,7 +86,10 @@ public final class Permissions {
         return principal;
     }
 
-    /** Whether an access is allowed. */
+    /** Whether a statement allows an action, on whatever resource and condition. */
+public boolean allowsSomewhere(Action action) { return of(action).stream().anyMatch(statement -> statement.effect() == Effect.ALLOW); }
+
+/** Whether an access is allowed. */
     public Decision decide(Access access) {
         return ruling(access.action(), access.resource()).decide(access, principal);
     }

@@ -1,0 +1,33 @@
+package io.partita.engine.api;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Who the caller of a store is, and what the store is sure to refuse. It may refuse more, for example the writes of some keys.
+ *
+ * @param user empty if the store has no users, or does not name them
+ * @param denied actions of policies without their prefix, such as {@code PutItem}
+ */
+public record CallerRights(String user, Set<String> denied) {
+
+    public static final CallerRights UNKNOWN = new CallerRights("", Set.of());
+
+    public CallerRights {
+        denied = Set.copyOf(denied);
+    }
+
+    /** @throws IllegalArgumentException if {@link #encode} has not made the document */
+    public static CallerRights decode(StoredMap document) {
+        return new CallerRights(document.text("user"), document.document("denied").entries().keySet());
+    }
+
+    public Item encode() {
+        Map<String, AttributeValue> actions = denied.stream().collect(Collectors.toMap(action -> action, action -> AttributeValue.of(true)));
+        return Item.of(Map.of("user", AttributeValue.of(user), "denied", new AttributeValue.MapValue(actions)));
+    }
+}

@@ -1,0 +1,48 @@
+package io.partita.engine.server.table;
+
+import io.partita.engine.api.CallerRights;
+import io.partita.engine.server.call.Answer;
+import io.partita.engine.server.call.Call;
+import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Permission;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.Grant;
+import io.partita.engine.server.policy.Permissions;
+import io.partita.engine.server.wire.Constraint;
+import io.partita.engine.server.wire.Member;
+import io.partita.engine.server.wire.Structure;
+import io.partita.engine.server.wire.TableNames;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Names the caller, and the writes that the caller may not make on one table, or on any. A tool then need not offer them. */
+public record DescribeRights(Resources resources) implements Operation {
+
+    private static final Member<String> TABLE = Member.of("TableName", TableNames.SHAPE).with(Constraint.NAME_CHARACTERS).with(Constraint.maxLength(255));
+    private static final Structure REQUEST = Structure.of("DescribeRightsInput", TABLE);
+    private static final List<Action> WRITES = List.of(Action.PUT_ITEM, Action.UPDATE_ITEM, Action.DELETE_ITEM, Action.CREATE_TABLE, Action.UPDATE_TABLE,
+            Action.CREATE_BACKUP, Action.RESTORE_TABLE_FROM_BACKUP, Action.RESTORE_TABLE_TO_POINT_IN_TIME);
+
+    @Override
+    public String name() {
+        return "DescribeRights";
+    }
+
+    @Override
+    public Answer answer(Call call) throws IOException {
+        String table = call.read(REQUEST).get(TABLE);
+        Permission permission = call.permission();
+        Permissions user = permission.ofUser();
+        Predicate<Action> isDenied = action -> user != null && !user.allowsSomewhere(action);
+        if (table != null) {
+            permission.require("DescribeTable", resources.table(table));
+            isDenied = action -> permission.grant(Access.of(action, resources.table(table))) == Grant.NO_ITEMS;
+        }
+        return Answer.of(new CallerRights(user == null ? "" : user.principal().userName(),
+                WRITES.stream().filter(isDenied).map(Action::operation).collect(Collectors.toSet())).encode());
+    }
+}
