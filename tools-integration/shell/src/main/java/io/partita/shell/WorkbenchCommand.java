@@ -1,5 +1,7 @@
 package io.partita.shell;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.workbench.Workbench;
 import java.io.IOException;
@@ -66,7 +68,11 @@ final class WorkbenchCommand implements Callable<Integer> {
         // Without Nagle's algorithm, a small answer does not wait 40 ms after its headers.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         try (Connection held = database.open(address);
-                Workbench workbench = Workbench.open(new AddressedDatabase(address), port, new SecureRandom())) {
+                Workbench workbench = Workbench.open(
+                        new AddressedDatabase(
+                                address, held.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.DIALECT)),
+                        port,
+                        new SecureRandom())) {
             PrintWriter output = specification.commandLine().getOut();
             output.println("The workbench of " + held.getMetaData().getDatabaseProductName()
                     + " is ready; Ctrl-C ends it. Open");

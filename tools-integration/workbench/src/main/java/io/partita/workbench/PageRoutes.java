@@ -3,6 +3,7 @@ package io.partita.workbench;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the page can ask for. Names of tasks and sessions, and other short arguments, are in the query of the address. A statement runs on a connection of its own, or in a session.
@@ -48,11 +50,19 @@ final class PageRoutes {
             String task = query.getOrDefault("task", "");
             switch (route) {
                 case "about" -> reply.json(Map.of("url", database.url().replaceFirst("(?s)[?;].*", "")));
-                case "delete-actions" -> reply.json(deleteActions(query));
+                case "rights" -> reply.json(rights(query.get("table")));
+                case "metadata" -> reply.json(metadata(query));
+                case "session" ->
+                    reply.json(Map.of(
+                            "isInTransaction",
+                            sessions.get(required(query, "session"))
+                                    .unwrap(PartitaConnection.class)
+                                    .isInTransaction()));
+                case "preview" -> reply.json(preview(query, exchange.getRequestBody()));
                 case "more" -> reply.json(page(task, query));
                 case "progress" ->
                     reply.json(running.getOrDefault(task, new PageProgress()).document());
-                case "run", "import", "export" -> work(route, query, exchange, reply);
+                case "run", "import", "export", "export-query" -> work(route, query, exchange, reply);
                 case "open", "cancel", "close" -> {
                     manage(route, task, query);
                     reply.json(Map.of());
@@ -86,10 +96,21 @@ final class PageRoutes {
         throw new IllegalArgumentException("the request needs " + name);
     }
 
-    private Map<String, Object> deleteActions(Map<String, String> query) throws SQLException {
+    private Map<String, Object> rights(@Nullable String table) throws SQLException {
+        try (Connection connection = database.connect()) {
+            String prefix = connection.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.TABLE_PREFIX);
+            CallerRights rights = database.rights(table == null ? null : prefix + table);
+            return Map.of("user", rights.user(), "denied", rights.denied(), "isReadOnly", connection.isReadOnly());
+        }
+    }
+
+    private Map<String, Object> metadata(Map<String, String> query) throws SQLException {
         String session = query.get("session");
         try (Connection own = session == null ? database.connect() : null) {
-            return DeleteActions.of(own == null ? sessions.get(session) : own, required(query, "table"));
+            return MetadataListings.of(
+                    own == null ? sessions.get(session) : own,
+                    List.of(required(query, "listings").split(",", -1)),
+                    required(query, "table"));
         }
     }
 
@@ -105,12 +126,19 @@ final class PageRoutes {
         }
     }
 
-    /** A model is tried out in an empty database in memory, which ends with its connection. */
+    /**
+     * A model is tried out in an empty database in memory, which ends with its connection. The page writes the statements of the kinds
+     * model and edit itself, and they need more than PartiQL has.
+     */
     private Connection connect(String kind) throws SQLException {
-        Connection connection =
-                kind.equals("model") ? DriverManager.getConnection("jdbc:partita:mem:") : database.connect();
-        if (kind.equals("partiql")) {
-            connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.DIALECT, kind);
+        String dialect = database.dialect().replace("partiql", "sql");
+        Connection connection = kind.equals("model")
+                ? DriverManager.getConnection("jdbc:partita:mem:?dialect=" + dialect)
+                : database.connect();
+        if (kind.equals("partiql") || kind.equals("edit")) {
+            connection
+                    .unwrap(PartitaConnection.class)
+                    .setProperty(ConnectionProperty.DIALECT, kind.equals("edit") ? dialect : kind);
         }
         return connection;
     }
@@ -124,7 +152,14 @@ final class PageRoutes {
             switch (route) {
                 case "run" -> reply.json(run(task, query, PlainJson.read(exchange.getRequestBody()), progress));
                 case "import" -> reply.json(importFile(query, exchange.getRequestBody(), progress));
-                default -> export(query, reply, progress);
+                case "export" -> export(required(query, "table"), "", query, reply, progress);
+                default ->
+                    export(
+                            query.getOrDefault("table", ""),
+                            required(PlainJson.read(exchange.getRequestBody()), "sql"),
+                            query,
+                            reply,
+                            progress);
             }
         } finally {
             running.remove(task);
@@ -136,7 +171,9 @@ final class PageRoutes {
         String sql = required(body, "sql");
         String session = query.get("session");
         PageStatement statement = PageStatement.prepare(
-                session == null ? database.connect() : sessions.get(session), session == null, sql);
+                session == null ? connect(query.getOrDefault("kind", "sql")) : sessions.get(session),
+                session == null,
+                sql);
         statements.put(task, statement);
         try {
             statement.execute(
@@ -165,31 +202,56 @@ final class PageRoutes {
         }
     }
 
-    private Map<String, Object> importFile(Map<String, String> query, InputStream body, PageProgress progress)
-            throws SQLException, IOException, InterruptedException {
+    private static UploadedFile uploaded(Map<String, String> query, InputStream body) {
         InputStream unclosed = new FilterInputStream(body) {
             @Override
             public void close() {}
         };
+        return new UploadedFile(
+                required(query, "name"),
+                unclosed,
+                Long.parseLong(required(query, "size")),
+                query.getOrDefault("encoding", ""),
+                query.getOrDefault("decimal", ""));
+    }
+
+    /** A browser reads no answer before it has sent its whole file. */
+    private static void drain(InputStream body) throws IOException {
+        body.transferTo(OutputStream.nullOutputStream());
+    }
+
+    private Map<String, Object> preview(Map<String, String> query, InputStream body) throws SQLException, IOException {
+        try {
+            return database.preview(required(query, "table"), uploaded(query, body))
+                    .document();
+        } finally {
+            drain(body);
+        }
+    }
+
+    private Map<String, Object> importFile(Map<String, String> query, InputStream body, PageProgress progress)
+            throws SQLException, IOException, InterruptedException {
         try {
             String summary = database.importFile(
-                    required(query, "table"),
-                    required(query, "name"),
-                    unclosed,
-                    Long.parseLong(required(query, "size")),
-                    progress);
+                    required(query, "table"), uploaded(query, body), query.getOrDefault("conflict", "fail"), progress);
             return Map.of("summary", summary, "progress", progress.document());
         } finally {
-            // A browser reads no answer before it has sent its whole file.
-            body.transferTo(OutputStream.nullOutputStream());
+            drain(body);
         }
     }
 
     /** The answer begins with the first bytes, so that an early refusal still has its message. */
-    private void export(Map<String, String> query, PageReply reply, PageProgress progress)
+    private void export(String table, String sql, Map<String, String> query, PageReply reply, PageProgress progress)
             throws SQLException, IOException {
         Writer output = new BufferedWriter(new OutputStreamWriter(reply.download(), UTF_8));
-        database.export(required(query, "table"), required(query, "format"), output, progress);
+        String session = query.get("session");
+        try (Connection own = session == null ? connect("edit") : null) {
+            database.export(
+                    own == null ? sessions.get(session) : own,
+                    new WorkbenchDatabase.Export(table, sql, required(query, "format")),
+                    output,
+                    progress);
+        }
         output.flush();
     }
 

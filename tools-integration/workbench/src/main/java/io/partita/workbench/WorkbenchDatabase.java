@@ -1,10 +1,11 @@
 package io.partita.workbench;
 
+import io.partita.engine.api.CallerRights;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.Writer;
 import java.sql.Connection;
 import java.sql.SQLException;
+import org.jspecify.annotations.Nullable;
 
 /** What the workbench needs of its database. Safe for any number of threads. */
 public interface WorkbenchDatabase {
@@ -12,17 +13,34 @@ public interface WorkbenchDatabase {
     /** The JDBC URL, whose properties may hold secrets. */
     String url();
 
+    /** That of its connections. */
+    String dialect();
+
     Connection connect() throws SQLException;
+
+    /** The rights of the database's user on a table, by its stored name, or with null on any table. */
+    CallerRights rights(@Nullable String table) throws SQLException;
+
+    /** Reads the first records of a file for a table, or with an empty name for a new one. It writes nothing. */
+    FilePreview preview(String table, UploadedFile file) throws SQLException, IOException;
 
     /**
      * Writes the records of a file into a table, and returns a summary for people.
      *
-     * @param name of the file, which may show its format
-     * @param size in bytes, or -1
+     * @param conflict what happens to a record whose key exists: fail, skip or replace
      */
-    String importFile(String table, String name, InputStream content, long size, PageProgress progress)
+    String importFile(String table, UploadedFile file, String conflict, PageProgress progress)
             throws SQLException, IOException, InterruptedException;
 
-    /** Writes all items of a table, in a format of {@code partita export}. */
-    void export(String table, String format, Writer output, PageProgress progress) throws SQLException, IOException;
+    /**
+     * What to export: a whole table, the rows of a query, or with both the whole items that a query selects from that table.
+     *
+     * @param table or empty
+     * @param query or empty
+     * @param format one of {@code partita export}
+     */
+    record Export(String table, String query, String format) {}
+
+    void export(Connection connection, Export export, Writer output, PageProgress progress)
+            throws SQLException, IOException;
 }

@@ -21,13 +21,19 @@ public record CallerRights(String user, Set<String> denied) {
         denied = Set.copyOf(denied);
     }
 
-    /** @throws IllegalArgumentException if {@link #encode} has not made the document */
+    /**
+ * Reads what {@link #encode} has made.
+ *
+ * @throws IllegalArgumentException for any other document
+ */
     public static CallerRights decode(StoredMap document) {
-        return new CallerRights(document.text("user"), document.document("denied").entries().keySet());
+        return new CallerRights(
+                document.text("user"), document.document("denied").entries().keySet());
     }
 
     public Item encode() {
-        Map<String, AttributeValue> actions = denied.stream().collect(Collectors.toMap(action -> action, action -> AttributeValue.of(true)));
+        Map<String, AttributeValue> actions =
+                denied.stream().collect(Collectors.toMap(action -> action, action -> AttributeValue.of(true)));
         return Item.of(Map.of("user", AttributeValue.of(user), "denied", new AttributeValue.MapValue(actions)));
     }
 }

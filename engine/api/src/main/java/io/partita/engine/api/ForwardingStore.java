@@ -197,10 +197,12 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
-    public CallerRights rights(@Nullable String table) { return delegate.rights(table); }
+    public CallerRights rights(@Nullable String table) {
+        return delegate.rights(table);
+    }
 
-@Override
-public Capacity capacity() {
+    @Override
+    public Capacity capacity() {
         return delegate.capacity();
     }
 

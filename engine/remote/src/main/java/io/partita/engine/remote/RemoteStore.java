@@ -236,10 +236,12 @@ final class RemoteStore implements ItemStore, SessionDialler {
     }
 
     @Override
-    public CallerRights rights(@Nullable String table) { return tables.rights(table); }
+    public CallerRights rights(@Nullable String table) {
+        return tables.rights(table);
+    }
 
-@Override
-public Capacity capacity() {
+    @Override
+    public Capacity capacity() {
         return tables.capacity();
     }
 

@@ -1,6 +1,5 @@
 package io.partita.engine.server;
 
-import io.partita.engine.server.table.DescribeRights;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.api.session.SessionHost;
@@ -22,6 +21,7 @@ import io.partita.engine.server.scaling.ScalingOperations;
 import io.partita.engine.server.session.SessionEntrance;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
+import io.partita.engine.server.table.DescribeRights;
 import io.partita.engine.server.table.TableOperations;
 import io.partita.engine.server.table.TableStates;
 import io.partita.engine.server.transfer.TransferOperations;
@@ -110,7 +110,7 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ItemOperations.own(store, states, resources, uploads));
         own.addAll(BackupOperations.own(store, resources));
         own.addAll(ScalingOperations.own(store, resources));
-own.add(new DescribeRights(resources));
+        own.add(new DescribeRights(resources));
         operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,

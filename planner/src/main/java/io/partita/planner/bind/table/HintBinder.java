@@ -74,7 +74,9 @@ public final class HintBinder {
         boolean pinsPath =
                 namedOnly || consistent || onlyIndex != null || !withoutIndexes.isEmpty() || rules.wantsSegments();
         return new BoundHints(
-                rules, new AccessHints(settled, segments, units, segment, pinsPath, scope.alias()), consistent ? Boolean.TRUE : null);
+                rules,
+                new AccessHints(settled, segments, units, segment, pinsPath, scope.alias()),
+                consistent ? Boolean.TRUE : null);
     }
 
     private void begin(BoundHints inner) {

@@ -65,8 +65,10 @@ public final class TableScope implements Scope {
         return table;
     }
 
-/** What the statement calls the table, or null if it has no alias. */
-public @Nullable String alias() { return alias == null ? null : alias.text(); }
+    /** What the statement calls the table, or null if it has no alias. */
+    public @Nullable String alias() {
+        return alias == null ? null : alias.text();
+    }
 
     /** Whether the name stands for the table: its alias or, without one, its own name. */
     public boolean isTable(Identifier name) {

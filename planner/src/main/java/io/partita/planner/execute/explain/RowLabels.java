@@ -28,7 +28,6 @@ final class RowLabels {
 
     private final Arguments arguments;
     private final IdentityHashMap<TableAccess, String> tables = new IdentityHashMap<>();
-    
 
     RowLabels(Arguments arguments, RowNode root) {
         this.arguments = arguments;

@@ -18,7 +18,8 @@ public record AccessHints(
         int segments,
         double maxReadUnits,
         @Nullable Segment only,
-        boolean pinsPath, @Nullable String alias) {
+        boolean pinsPath,
+        @Nullable String alias) {
     public static final AccessHints NONE = new AccessHints(null, 0, 0);
 
     /** Hints for all items. */

@@ -9,17 +9,21 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.WebElement;
+import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 
@@ -29,6 +33,13 @@ final class Browser implements AutoCloseable {
     /** The uppermost dialog, or else the view that shows. */
     private static final String SCOPE =
             "(document.querySelector('dialog:last-of-type') ?? document.querySelector('.view:not([hidden])'))";
+
+    /** The parts that scroll sideways although they should not, and the fields that are too narrow to read. */
+    private static final String MISFITS = """
+            const all = selector => [...document.querySelectorAll(selector)].filter(e => e.clientWidth > 0);
+            return [...all('html, .content, .scrolling').filter(e => e.scrollWidth > e.clientWidth),
+                    ...all('textarea.value').filter(e => e.clientWidth < 120)].map(e => e.tagName + '.' + e.className);
+            """;
 
     private final Path downloads;
     private final ChromeDriver driver;
@@ -106,7 +117,7 @@ final class Browser implements AutoCloseable {
     private WebElement element(String selector, String text) {
         Object found = driver.executeScript(
                 "return [..." + SCOPE + ".querySelectorAll(arguments[0])]"
-                        + ".find(e => !e.disabled && (e.ariaLabel ?? e.textContent) === arguments[1])",
+                        + ".find(e => !e.matches(':disabled, [inert] *') && (e.ariaLabel ?? e.textContent) === arguments[1])",
                 selector,
                 text);
         assertThat(found).as("%s %s in %s", selector, text, text()).isNotNull();
@@ -118,7 +129,7 @@ final class Browser implements AutoCloseable {
     }
 
     Browser click(String button) {
-        until(() -> element("button", button).click());
+        until(() -> element("button, a, summary, [type=checkbox]", button).click());
         return this;
     }
 
@@ -126,6 +137,51 @@ final class Browser implements AutoCloseable {
     Browser clickBeside(String text) {
         until(() -> driver.findElement(By.xpath("//tr[td[contains(., '" + text + "')]]//button"))
                 .click());
+        return this;
+    }
+
+    /** Opens the first cell with exactly this text. */
+    Browser doubleClick(String cell) {
+        until(() -> {
+            WebElement found = element("td", cell);
+            driver.executeScript("arguments[0].scrollIntoView({block: 'center', inline: 'center'})", found);
+            new Actions(driver, Duration.ZERO).doubleClick(found).perform();
+        });
+        return this;
+    }
+
+    /** Clicks a link, although a button has the same text. */
+    Browser follow(String link) {
+        until(() -> element("a", link).click());
+        return this;
+    }
+
+    Browser back() {
+        driver.navigate().back();
+        return this;
+    }
+
+    /** Opens the present address in another tab, for some steps. */
+    void inNewTab(Runnable steps) {
+        String first = driver.getWindowHandle();
+        String address = driver.getCurrentUrl();
+        driver.switchTo().newWindow(WindowType.TAB).get(address);
+        try {
+            steps.run();
+        } finally {
+            driver.close();
+            driver.switchTo().window(first);
+        }
+    }
+
+    /** The label of the control that has the focus. */
+    String focus() {
+        return driver.switchTo().activeElement().getAccessibleName();
+    }
+
+    /** Waits until the elements that a selector finds have these texts. */
+    Browser lists(String selector, String... texts) {
+        until(() -> assertThat(texts(selector)).as(text()).containsExactly(texts));
         return this;
     }
 
@@ -163,7 +219,7 @@ final class Browser implements AutoCloseable {
     /** Pastes into the editor. */
     Browser write(String sql) {
         until(() ->
-                driver.executeScript("document.querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])", sql));
+                driver.executeScript(SCOPE + ".querySelector('.CodeMirror').CodeMirror.setValue(arguments[0])", sql));
         return this;
     }
 
@@ -172,8 +228,9 @@ final class Browser implements AutoCloseable {
         return this;
     }
 
+    /** Gives a file to the last button of the view that takes one. */
     Browser upload(Path file) {
-        until(() -> driver.findElement(By.cssSelector(".view:not([hidden]) [type=file]"))
+        until(() -> driver.findElement(By.xpath("(//main/div[not(@hidden)]//input[@type='file'])[last()]"))
                 .sendKeys(file.toString()));
         return this;
     }
@@ -196,9 +253,9 @@ final class Browser implements AutoCloseable {
 
     /** The texts of the elements that a selector of CSS finds. */
     List<String> texts(String selector) {
-        return driver.findElements(By.cssSelector(selector)).stream()
-                .map(WebElement::getText)
-                .toList();
+        Object texts = driver.executeScript(
+                "return [...document.querySelectorAll(arguments[0])].map(e => e.innerText.trim())", selector);
+        return ((List<?>) texts).stream().map(String::valueOf).toList();
     }
 
     /** Errors of scripts and violations of the content security policy, since the last call. */
@@ -209,16 +266,39 @@ final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    void toggleTheme() {
-        driver.findElement(By.id("theme")).click();
+    /** It also works behind a dialog. */
+    private void toggleTheme() {
+        driver.executeScript("document.querySelector('#theme').click()");
     }
 
-    /** Saves a picture for the manual, if the property {@code screenshots} names a folder. */
-    void photograph(String name) throws IOException {
+    /** Takes some steps in a window of 420 pixels. */
+    void narrow(Executable steps) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 420, "height", 800, "deviceScaleFactor", 1, "mobile", false));
+        try {
+            assertDoesNotThrow(steps);
+        } finally {
+            driver.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
+        }
+    }
+
+    /** Checks the layout in a wide and a narrow window. If the property {@code screenshots} names a folder, it saves pictures: light, dark and narrow. */
+    Browser photograph(String name) throws IOException {
+        inspect(name);
+        toggleTheme();
+        inspect(name + "-dark");
+        toggleTheme();
+        narrow(() -> inspect(name + "-narrow"));
+        return this;
+    }
+
+    private void inspect(String name) throws IOException {
         String folder = System.getProperty("screenshots");
         if (folder != null) {
             Files.write(Path.of(folder, name + ".png"), driver.getScreenshotAs(OutputType.BYTES));
         }
+        until(() -> assertThat((List<?>) driver.executeScript(MISFITS)).as(name).isEmpty());
     }
 
     @Override

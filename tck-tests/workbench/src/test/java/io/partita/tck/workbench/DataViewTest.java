@@ -37,14 +37,14 @@ final class DataViewTest {
                 .shows("key query")
                 .press(Keys.ENTER)
                 .shows("34 items")
-                .photograph("data");
+                .photograph("documents");
         page.choose("Attribute", "total")
                 .shows("is no number")
                 .type("Value", "17")
                 .shows("scan", "CREATE GLOBAL INDEX by_total");
         page.choose("Table or index", "Index by_state")
                 .type("Value", "open")
-                .shows("index query")
+                .shows("index query on orders.by_state")
                 .click("Run")
                 .shows("25 items");
         page.click("Edit").type("Value of total", "1").confirm("Save");
@@ -69,7 +69,7 @@ final class DataViewTest {
 
     /** The driver reads the second page ahead. It counts if it has arrived when the first is shown. */
     private static void assertCostOfOnePage(Browser page) {
-        assertThat(page.texts(".stack .spread").get(0))
+        assertThat(page.texts(".stack .faint.spread").get(0))
                 .isIn(
                         "Page 1 · 50 items · 1.5 read units · 1 request",
                         "Page 1 · 50 items · 3 read units · 2 requests");
@@ -81,7 +81,7 @@ final class DataViewTest {
         scene.open("Data")
                 .shows("1 item")
                 .click("Edit")
-                .type("Value of d", "13")
+                .type("Value of d", "\"13\"")
                 .confirm("Save");
         assertThat(scene.sql("SELECT d FROM docs")).isEqualTo("\"13\"");
     }
@@ -98,7 +98,8 @@ final class DataViewTest {
                 .click("Edit")
                 .type("Value of n", "1,5")
                 .click("Save")
-                .shows("is no number");
+                .shows("is no number")
+                .photograph("attributes");
         page.type("Value of n", "9" + DIGITS.substring(1))
                 .choose("Type of code", "map")
                 .choose("Type of code", "string");
@@ -136,9 +137,11 @@ final class DataViewTest {
         Browser page = scene.open("Data")
                 .shows("No items")
                 .upload(scene.file("in.csv", "\uFEFFid;name\r\n1;Köln\r\nx;wrong\r\n2;=1+1\r\n"))
+                .confirm("Import")
                 .shows("2 items written, 1 line failed", "line 3", "Köln");
         page.upload(scene.file("in.xml", "<?xml version='1.0'?>" + " ".repeat(3_000_000)))
-                .shows("this is XML");
+                .shows("this is XML")
+                .confirm("Cancel");
         page.click("Export").choose("Format", "CSV").confirm("Export");
         assertThat(page.download("cities.csv")).content(UTF_8).contains("Köln", "'=1+1");
     }
@@ -240,5 +243,50 @@ final class DataViewTest {
 
         page.click("Delete item").confirm("Delete").shows("No items");
         assertThat(scene.sql("SELECT COUNT(*) FROM pets")).isEqualTo("0");
+    }
+
+    @Test
+    void aDocumentIsEditedAsJson() throws Exception {
+        scene.sql(
+                "CREATE TABLE papers (id STRING PARTITION KEY)",
+                "INSERT INTO papers VALUE {'id': 'a', 'code': '42', 'n': 42, 'tags': <<'x'>>, 'seal': X'00ff', 'old': TRUE}");
+        Browser page = scene.open("Data")
+                .shows("'42'")
+                .lists("td.number", "42")
+                .click("Edit")
+                .click("JSON")
+                .photograph("json");
+
+        page.write("{\"id\": ").click("Fields").shows("not valid JSON");
+        page.write("[]").click("Save").shows("An item is a JSON object");
+        page.write("{\"id\": \"b\"}").click("Save").shows("id is a part of the key");
+        page.write(
+                        "{\"id\": \"a\", \"code\": " + DIGITS
+                                + ", \"n\": \"7\", \"tags\": [\"x\", \"y\"], \"seal\": \"AQ==\", \"__proto__\": {\"\\\"\": [null]}}")
+                .click("DynamoDB JSON")
+                .shows("\"SS\"", "\"B\"")
+                .click("Fields")
+                .confirm("Save")
+                .shows("<<'x', 'y'>>");
+
+        assertThat(scene.sql("SELECT [code, n, seal = X'01', old IS MISSING, __proto__] FROM papers"))
+                .isEqualTo("[" + DIGITS + ",\"7\",true,true,{\"\\\"\":[null]}]");
+        page.click("Edit").choose("Type of tags", "list").confirm("Save").shows("[]");
+    }
+
+    @Test
+    void theScanPolicyAllowsPagesInTheOrderOfTheKeyOnly() throws Exception {
+        scene.sql(
+                "CREATE TABLE app_log (n INT PRIMARY KEY, m INT)",
+                "INSERT INTO app_log SELECT n, -n FROM (" + numbers(2) + ") AS t");
+        try (WorkbenchProcess workbench = new WorkbenchProcess(
+                scene.url() + "?scanLimitUnits=0&dialect=partiql&readOnly=true&tablePrefix=app_")) {
+            Browser page = scene.open(workbench)
+                    .shows("The connection is read-only", "50 items")
+                    .lacks("Add item", "app_");
+            page.click("Sort by n").lists("tr:first-child td.number", "0", "0");
+            page.click("Sort by n").lists("tr:first-child td.number", "99", "-99");
+            page.click("Sort by m").shows("54P01").click("Remove the order").shows("50 items");
+        }
     }
 }

@@ -72,7 +72,7 @@ final class ModelViewTest {
                 .click("Plan and rows")
                 .shows("IndexQuery")
                 .confirm("Close");
-        assertThat(page.click("Save as migration").download("V1__untitled_model.sql"))
+        assertThat(page.click("Save as migration").confirm("Save").download("V1__untitled_model.sql"))
                 .content()
                 .contains("id STRING PARTITION KEY", "by_city")
                 .doesNotContain("INSERT");
@@ -144,7 +144,7 @@ final class ModelViewTest {
         page.reload().shows("Billing", "ann", "kept").lacks("partita_");
 
         for (Path saved : List.of(
-                page.click("Save as migration").download("V1__billing.sql"),
+                page.click("Save as migration").confirm("Save").download("V1__billing.sql"),
                 page.click("Save as SQL").download("billing.sql"))) {
             try (Connection empty = DriverManager.getConnection("jdbc:partita:mem:");
                     Statement statement = empty.createStatement()) {
@@ -187,7 +187,7 @@ final class ModelViewTest {
                 """));
         page.shows("Firm", "bob").reload().shows("Firm", "bob");
 
-        assertThat(page.click("Save as migration").download("V1__firm.sql"))
+        assertThat(page.click("Save as migration").confirm("Save").download("V1__firm.sql"))
                 .content()
                 .contains(
                         "START WITH 100 INCREMENT BY 5",
@@ -201,5 +201,65 @@ final class ModelViewTest {
                         "INSERT INTO teams (head) VALUES (110)",
                         "SELECT [MAX(s.id), MIN(t.id)] FROM staff s, teams t"))
                 .isEqualTo("[110,-12]");
+    }
+
+    @Test
+    void localAndPartialIndexesReachTheTemplates() throws IOException {
+        Browser page = scene.open("Model").upload(scene.file("given.sql", """
+                -- Forum
+                CREATE TABLE posts (topic STRING PARTITION KEY, n NUMBER SORT KEY, author STRING)
+                    WITH (stream = 'new', ttl = '${x}', pitr = 3, read_units = 5, write_units = 4);
+                INSERT INTO posts VALUE {'topic': 'tea', 'n': 1, 'likes': 3};
+                """));
+        page.click("Add index")
+                .type("Name", "liked")
+                .choose("Scope", "Local")
+                .type("Sort key", "likes")
+                .choose("Type of the sort key", "NUMBER")
+                .confirm("Add")
+                .click("liked")
+                .shows("likes (sort key)", "tea");
+        page.click("Add index")
+                .type("Name", "written")
+                .type("Partition key", "author")
+                .choose("Projection", "Keys and some attributes")
+                .type("Included attributes", "title, a b")
+                .confirm("Add")
+                .click("written");
+
+        assertThat(page.click("Save for CloudFormation").download("forum.template.json"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "\"PostsTable\": {\"Type\": \"AWS::DynamoDB::Table\"",
+                        "\"LocalSecondaryIndexes\": [{\"IndexName\": \"liked\"",
+                        "{\"AttributeName\": \"likes\", \"AttributeType\": \"N\"}",
+                        "\"a b\"",
+                        "\"ReadCapacityUnits\": 5",
+                        "NEW_IMAGE");
+        assertThat(page.click("Save for Terraform").download("forum.tf"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "local_secondary_index { name = \"liked\" range_key = \"likes\"",
+                        "attribute_name = \"$${x}\"",
+                        "recovery_period_in_days = 3");
+
+        page.click("Save as migration")
+                .confirm("Save")
+                .click("Add index")
+                .type("Name", "late")
+                .choose("Scope", "Local")
+                .type("Sort key", "day")
+                .click("Add")
+                .shows("can only be created with its table");
+    }
+
+    @Test
+    void samplesKeepEnumsJsonAndGeneratedColumns() throws Exception {
+        Browser page = scene.open("Model").upload(scene.file("given.sql", String.join(";\n", ShopSchema.statements())));
+        page.click("Create tables").confirm("Create with sample items").shows("Created 4 tables");
+        assertThat(
+                        scene.sql(
+                                "SELECT [settings, gross, state] FROM customers c JOIN orders o ON customer = c.id WHERE o.id = 1002"))
+                .isEqualTo("[\"plain\",155.82,\"shipped\"]");
     }
 }

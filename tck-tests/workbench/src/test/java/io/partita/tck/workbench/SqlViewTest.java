@@ -61,8 +61,7 @@ final class SqlViewTest {
         Browser page = scene.open("SQL")
                 .write(
                         "SELECT c.name, SUM(p.total) AS spent\nFROM purchases p JOIN customers c ON c.id = p.customer\nWHERE p.total > 20\nGROUP BY c.name");
-        page.click("Plan").shows("SegmentedScan", "Aggregate").toggleTheme();
-        page.photograph("sql");
+        page.click("Plan").shows("SegmentedScan", "Aggregate").photograph("plan");
         assertThat(page.texts(".step")).hasSizeGreaterThan(3);
     }
 

@@ -13,6 +13,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -44,6 +47,8 @@ final class WorkbenchScene implements BeforeEachCallback, AfterEachCallback {
         final String url = "jdbc:partita://127.0.0.1:" + server.address().getPort();
         final WorkbenchProcess workbench = new WorkbenchProcess(url);
         final Browser browser = new Browser(files);
+        final HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
         Shared() throws IOException {}
 
@@ -63,11 +68,26 @@ final class WorkbenchScene implements BeforeEachCallback, AfterEachCallback {
     }
 
     @Override
-    public void beforeEach(ExtensionContext context) {
+    public void beforeEach(ExtensionContext context) throws IOException, InterruptedException {
         shared = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .computeIfAbsent(Shared.class, type -> assertDoesNotThrow(Shared::new), Shared.class);
+        for (String table : shared.store.listTables()) {
+            if (!table.contains("partita_")) {
+                // The workbench drops it, so that its driver does not take the next table of this name for the old one.
+                post("run?task=drop&rows=1", "{\"sql\": \"DROP TABLE " + table + " CASCADE\"}");
+            }
+        }
         shared.store.listTables().forEach(shared.store::deleteTable);
+    }
+
+    /** Calls a route of the workbench as its page does, and returns the answer. */
+    String post(String route, String body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(address().resolve("/api/" + route))
+                .header("Partita-Token", address().getFragment().substring("token=".length()))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return shared.http.send(request, HttpResponse.BodyHandlers.ofString()).body();
     }
 
     @Override
@@ -88,6 +108,16 @@ final class WorkbenchScene implements BeforeEachCallback, AfterEachCallback {
         shared.browser.open(address());
         shared.browser.shows(shared.url).view(view);
         return shared.browser;
+    }
+
+    /** Opens the page of another workbench. */
+    Browser open(WorkbenchProcess workbench) {
+        shared.browser.open(workbench.address());
+        return shared.browser.shows("jdbc:partita:");
+    }
+
+    String url() {
+        return shared.url;
     }
 
     Path file(String name, String content) throws IOException {

@@ -217,6 +217,11 @@ public final class CsvRecords implements RecordSource {
         }
     }
 
+    /** The columns that are read, in the order of the file. */
+    public List<String> names() {
+        return columns.read();
+    }
+
     @Override
     public @Nullable SourceRecord next() throws IOException {
         CsvRecord record = sample.isEmpty() ? reader.read() : sample.remove();

@@ -109,14 +109,19 @@ public final class Exporter {
      */
     public long table(String table, FileForm form) throws SQLException, IOException {
         expectedRows = expectedRows(table);
+        return items(table, "SELECT /*+ SCAN(allow) */ VALUE item FROM " + SqlName.quoted(table) + " AS item", form);
+    }
+
+    /** Like {@link #table}, for the whole items that a {@code SELECT VALUE} finds in the table. */
+    public long items(String table, String sql, FileForm form) throws SQLException, IOException {
         JsonColumns json =
                 form == FileForm.DYNAMODB_JSON ? new JsonColumns(Set.of()) : JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
-            forEachItem(table, item -> write(json.withNulls(item), form));
+            forEachItem(sql, item -> write(json.withNulls(item), form));
         } else {
-            List<String> columns = attributes(table);
+            List<String> columns = attributes(table, sql);
             printer.columns(columns);
-            forEachItem(table, stored -> {
+            forEachItem(sql, stored -> {
                 Map<?, ?> item = json.withNulls(stored);
                 printer.row(cells(json.quoted(item), columns));
                 item.forEach((name, value) -> losses.add(String.valueOf(name), value));
@@ -137,8 +142,7 @@ public final class Exporter {
         void accept(Map<?, ?> item) throws IOException;
     }
 
-    private void forEachItem(String table, ItemAction action) throws SQLException, IOException {
-        String sql = "SELECT /*+ SCAN(allow) */ VALUE item FROM " + SqlName.quoted(table) + " AS item";
+    private void forEachItem(String sql, ItemAction action) throws SQLException, IOException {
         try (Statement statement = connection.createStatement();
                 ResultSet result = statement.executeQuery(sql)) {
             while (result.next()) {
@@ -147,10 +151,10 @@ public final class Exporter {
         }
     }
 
-    private List<String> attributes(String table) throws SQLException, IOException {
+    private List<String> attributes(String table, String sql) throws SQLException, IOException {
         Set<String> names = new LinkedHashSet<>();
         TableKey.of(connection, table).ifPresent(key -> names.addAll(key.declared()));
-        forEachItem(table, item -> item.keySet().forEach(name -> names.add(String.valueOf(name))));
+        forEachItem(sql, item -> item.keySet().forEach(name -> names.add(String.valueOf(name))));
         return List.copyOf(names);
     }
 

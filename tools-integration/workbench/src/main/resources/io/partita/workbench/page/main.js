@@ -1,6 +1,7 @@
 /** Chooses the view and the theme. A view keeps its state while another one shows. */
-import { post, takeToken } from "./common/api.js";
+import { post, shareToken, takeToken } from "./common/api.js";
 import { attempt, find } from "./common/dom.js";
+import { rightsOn } from "./common/rights.js";
 import { dataView } from "./data/view.js";
 import { modelView } from "./model/view.js";
 import { operationsView } from "./operations/view.js";
@@ -17,14 +18,25 @@ const MAKERS = new Map([
 /** @type {Map<string, import("./common/dom.js").View>} */
 const views = new Map();
 
+async function showDatabase() {
+  const { url } = await post("about");
+  // If the database is away, the view reports that.
+  const { user, mayWrite } = await rightsOn().catch(() => ({ user: "", mayWrite: true }));
+  const text = [user, !mayWrite && "read-only"].filter(Boolean).join(" · ");
+  Object.assign(find("#user"), { textContent: text, hidden: text === "" });
+  find("#database").textContent = url;
+}
+
 async function show() {
   if (takeToken() && views.size > 0) {
     // Another workbench answers at this port now, and has none of the views' connections.
     location.reload();
     return;
   }
-  const name = MAKERS.has(location.hash) ? location.hash : "#data";
-  find("#database").textContent = (await post("about")).url;
+  if (!find("#database").textContent) {
+    await showDatabase();
+  }
+  const name = [...MAKERS.keys()].find((each) => each === location.hash.split("?")[0]) ?? "#data";
   const view = views.get(name) ?? (MAKERS.get(name) ?? dataView)();
   if (!views.has(name)) {
     views.set(name, view);
@@ -49,3 +61,4 @@ find("#theme").addEventListener("click", () => {
 });
 addEventListener("hashchange", () => attempt(show));
 attempt(show);
+shareToken(() => location.reload());

@@ -222,10 +222,12 @@ public final class PrefixedStore implements ItemStore {
     }
 
     @Override
-    public CallerRights rights(@Nullable String table) { return store.rights(table == null ? null : prefix.stored(table)); }
+    public CallerRights rights(@Nullable String table) {
+        return store.rights(table == null ? null : prefix.stored(table));
+    }
 
-@Override
-public Capacity capacity() {
+    @Override
+    public Capacity capacity() {
         Capacity capacity = store.capacity();
         return new Capacity() {
             @Override

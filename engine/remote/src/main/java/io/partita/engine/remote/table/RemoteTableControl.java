@@ -1,7 +1,7 @@
 package io.partita.engine.remote.table;
 
-import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
@@ -358,7 +358,9 @@ public final class RemoteTableControl {
         return capacity;
     }
 
-public CallerRights rights(@Nullable String table) { return RemoteRights.of(nodes, capabilities, table); }
+    public CallerRights rights(@Nullable String table) {
+        return RemoteRights.of(nodes, capabilities, table);
+    }
 
     private TableDescription alter(TableUpdate.Alter alter) {
         TableValidation.check(alter.schema());

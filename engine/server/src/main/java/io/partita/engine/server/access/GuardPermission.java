@@ -1,6 +1,5 @@
 package io.partita.engine.server.access;
 
-import io.partita.engine.server.policy.Permissions;
 import static io.partita.engine.server.policy.Action.BATCH_GET_ITEM;
 import static io.partita.engine.server.policy.Action.CONDITION_CHECK_ITEM;
 import static io.partita.engine.server.policy.Action.CREATE_TABLE;
@@ -38,6 +37,7 @@ import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
 import io.partita.engine.server.policy.Grant;
+import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.policy.Policy;
 import java.util.Collection;
 import java.util.List;
@@ -231,10 +231,12 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     }
 
     @Override
-    public @Nullable Permissions ofUser() { return own.ofUser(); }
+    public @Nullable Permissions ofUser() {
+        return own.ofUser();
+    }
 
-@Override
-public void checkKeepsPolicyAccess(String resource, Policy policy) {
+    @Override
+    public void checkKeepsPolicyAccess(String resource, Policy policy) {
         own.checkKeepsPolicyAccess(resource, policy);
     }
 }

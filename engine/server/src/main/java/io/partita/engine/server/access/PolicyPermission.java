@@ -35,10 +35,12 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
     }
 
     @Override
-    public Permissions ofUser() { return permissions; }
+    public Permissions ofUser() {
+        return permissions;
+    }
 
-@Override
-public Grant grant(Access access) {
+    @Override
+    public Grant grant(Access access) {
         return permissions.grant(new AccessFromAddress(access, peer));
     }
 

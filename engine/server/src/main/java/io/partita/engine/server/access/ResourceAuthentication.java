@@ -159,10 +159,12 @@ public final class ResourceAuthentication implements Authentication {
         }
 
         @Override
-        public @Nullable Permissions ofUser() { return own.ofUser(); }
+        public @Nullable Permissions ofUser() {
+            return own.ofUser();
+        }
 
-@Override
-public void checkKeepsPolicyAccess(String resource, Policy policy) {
+        @Override
+        public void checkKeepsPolicyAccess(String resource, Policy policy) {
             if (!under(policy).allows(Access.of(Action.PUT_RESOURCE_POLICY, resource))) {
                 throw new ServiceException(
                         ErrorType.ACCESS_DENIED,

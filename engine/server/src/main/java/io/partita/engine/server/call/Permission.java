@@ -1,15 +1,15 @@
 package io.partita.engine.server.call;
 
-import io.partita.engine.server.policy.Permissions;
-import org.jspecify.annotations.Nullable;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
 import io.partita.engine.server.policy.Grant;
+import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.policy.Policy;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a caller may do. */
 @FunctionalInterface
@@ -89,9 +89,11 @@ public interface Permission {
     }
 
     /** The policies of the user who calls, or null on a server without users. */
-default @Nullable Permissions ofUser() { return null; }
+    default @Nullable Permissions ofUser() {
+        return null;
+    }
 
-/** For which items the caller may make an access that names none. */
+    /** For which items the caller may make an access that names none. */
     default Grant grant(Access access) {
         return allows(access) ? Grant.ALL_ITEMS : Grant.NO_ITEMS;
     }

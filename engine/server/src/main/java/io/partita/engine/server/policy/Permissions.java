@@ -87,9 +87,11 @@ public final class Permissions {
     }
 
     /** Whether a statement allows an action, on whatever resource and condition. */
-public boolean allowsSomewhere(Action action) { return of(action).stream().anyMatch(statement -> statement.effect() == Effect.ALLOW); }
+    public boolean allowsSomewhere(Action action) {
+        return of(action).stream().anyMatch(statement -> statement.effect() == Effect.ALLOW);
+    }
 
-/** Whether an access is allowed. */
+    /** Whether an access is allowed. */
     public Decision decide(Access access) {
         return ruling(access.action(), access.resource()).decide(access, principal);
     }

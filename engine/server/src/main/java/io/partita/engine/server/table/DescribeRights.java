@@ -22,10 +22,19 @@ import java.util.stream.Collectors;
 /** Names the caller, and the writes that the caller may not make on one table, or on any. A tool then need not offer them. */
 public record DescribeRights(Resources resources) implements Operation {
 
-    private static final Member<String> TABLE = Member.of("TableName", TableNames.SHAPE).with(Constraint.NAME_CHARACTERS).with(Constraint.maxLength(255));
+    private static final Member<String> TABLE = Member.of("TableName", TableNames.SHAPE)
+            .with(Constraint.NAME_CHARACTERS)
+            .with(Constraint.maxLength(255));
     private static final Structure REQUEST = Structure.of("DescribeRightsInput", TABLE);
-    private static final List<Action> WRITES = List.of(Action.PUT_ITEM, Action.UPDATE_ITEM, Action.DELETE_ITEM, Action.CREATE_TABLE, Action.UPDATE_TABLE,
-            Action.CREATE_BACKUP, Action.RESTORE_TABLE_FROM_BACKUP, Action.RESTORE_TABLE_TO_POINT_IN_TIME);
+    private static final List<Action> WRITES = List.of(
+            Action.PUT_ITEM,
+            Action.UPDATE_ITEM,
+            Action.DELETE_ITEM,
+            Action.CREATE_TABLE,
+            Action.UPDATE_TABLE,
+            Action.CREATE_BACKUP,
+            Action.RESTORE_TABLE_FROM_BACKUP,
+            Action.RESTORE_TABLE_TO_POINT_IN_TIME);
 
     @Override
     public String name() {
@@ -42,7 +51,9 @@ public record DescribeRights(Resources resources) implements Operation {
             permission.require("DescribeTable", resources.table(table));
             isDenied = action -> permission.grant(Access.of(action, resources.table(table))) == Grant.NO_ITEMS;
         }
-        return Answer.of(new CallerRights(user == null ? "" : user.principal().userName(),
-                WRITES.stream().filter(isDenied).map(Action::operation).collect(Collectors.toSet())).encode());
+        return Answer.of(new CallerRights(
+                        user == null ? "" : user.principal().userName(),
+                        WRITES.stream().filter(isDenied).map(Action::operation).collect(Collectors.toSet()))
+                .encode());
     }
 }

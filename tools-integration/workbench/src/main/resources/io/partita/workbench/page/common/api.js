@@ -1,4 +1,5 @@
 /** The routes of the workbench's server. */
+import { plainDenial } from "./denials.js";
 import { counted, el, fill } from "./dom.js";
 import { plain } from "./values.js";
 
@@ -28,6 +29,11 @@ export class Refusal extends Error {
   }
 }
 
+/** Gives null in place of a refusal. @template T @param {Promise<T>} answer */
+export function unlessRefused(answer) {
+  return answer.catch((failure) => (failure instanceof Refusal ? null : Promise.reject(failure)));
+}
+
 /** What has to end with the page, as queries of the route "close". @type {Map<string, Record<string, string>>} */
 const opened = new Map();
 addEventListener("pagehide", () => opened.forEach((query) => send("close", query, { keepalive: true })));
@@ -42,6 +48,21 @@ export function takeToken() {
   return hasToken;
 }
 
+/** A link that opens in a new tab has no token, and gets it from another tab of the same workbench. @param {() => void} onToken */
+export function shareToken(onToken) {
+  const tabs = new BroadcastChannel("token");
+  tabs.onmessage = ({ data }) => {
+    const own = sessionStorage.getItem("token");
+    if (own && !data) {
+      tabs.postMessage(own);
+    } else if (!own && data) {
+      sessionStorage.setItem("token", data);
+      onToken();
+    }
+  };
+  tabs.postMessage(null);
+}
+
 /** @param {string} route @param {Record<string, string>} query @param {RequestInit} request */
 export async function send(route, query, request = {}) {
   const headers = { "Partita-Token": sessionStorage.getItem("token") ?? "" };
@@ -50,7 +71,7 @@ export async function send(route, query, request = {}) {
   });
   if (!response.ok) {
     const failure = await response.json();
-    throw new Refusal(failure.message, failure.state);
+    throw new Refusal(plainDenial(failure.message), failure.state);
   }
   return response;
 }
@@ -67,7 +88,7 @@ function close(name) {
   return query && send("close", query).catch(() => null);
 }
 
-/** A connection that stays open between statements. @param {"sql" | "partiql" | "model"} kind */
+/** A connection that stays open between statements. @param {"sql" | "edit" | "partiql" | "model"} kind */
 export async function openSession(kind) {
   const session = crypto.randomUUID();
   await post("open", { session, kind });
@@ -82,7 +103,7 @@ export class Cursor {
   /** @param {string} sql @param {number} rows of the first page @param {Options & {fetchSize?: number}} options */
   run(sql, rows, { session, parameters, fetchSize } = {}) {
     opened.set(this.task, { task: this.task });
-    const query = { task: this.task, rows: String(rows), ...(session && { session }) };
+    const query = { task: this.task, rows: String(rows), ...(session ? { session } : { kind: "edit" }) };
     return this.#read(post("run", query, { body: JSON.stringify({ sql, parameters, fetchSize }) }));
   }
 

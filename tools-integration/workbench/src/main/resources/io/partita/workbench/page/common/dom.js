@@ -1,6 +1,7 @@
 /** Elements, messages and dialogs. Text only ever becomes a text node, so no name or value is read as markup. */
 
 /** @typedef {Node | string | null | undefined | false} Child */
+/** @typedef {[string, () => unknown, "danger"?]} Action of a dialog; "danger" marks one that destroys data */
 /** @typedef {{element: HTMLElement, show: () => Promise<void>}} View */
 
 /**
@@ -73,13 +74,34 @@ export function field(text, control) {
   return el("label", {}, text, control);
 }
 
+/** @param {string} name for screen readers @param {boolean} checked */
+export function checkbox(name, checked) {
+  return el("input", { type: "checkbox", ariaLabel: name, checked });
+}
+
+/** The text of a field that must have one. @param {HTMLInputElement} input */
+export function required(input) {
+  if (input.value.trim() === "") {
+    throw new Error(`${input.ariaLabel} is empty; fill it in.`);
+  }
+  return input.value.trim();
+}
+
+/** A view with its list at the side. In a narrow window, the list folds under its title. @param {string} title @param {HTMLElement} side @param {HTMLElement} content */
+export function frame(title, side, content) {
+  const fold = el("button", { type: "button", className: "fold", ariaExpanded: "false" }, title);
+  fold.onclick = () => (fold.ariaExpanded = String(fold.ariaExpanded === "false"));
+  side.addEventListener("click", ({ target }) => target instanceof HTMLButtonElement && (fold.ariaExpanded = "false"));
+  return el("div", "view", fold, side, content);
+}
+
 /** @param {string} text @param {string} accept @param {(file: File) => unknown} action */
 export function fileButton(text, accept, action) {
   const input = el("input", { type: "file", accept, hidden: true });
   input.onchange = async () => {
     const file = input.files?.[0];
-    await attempt(() => file && action(file));
     input.value = "";
+    await attempt(() => file && action(file));
   };
   return [button(text, () => input.click()), input];
 }
@@ -94,7 +116,7 @@ export function empty(title, text, ...actions) {
  *
  * @param {string} title
  * @param {Child[]} content
- * @param {[string, () => unknown, "danger"?][]} actions Enter takes the last one. "danger" marks one that destroys data
+ * @param {Action[]} actions Enter takes the last one
  * @returns {Promise<boolean>} whether an action has succeeded
  */
 export function dialog(title, content, ...actions) {
@@ -143,6 +165,11 @@ export function dialog(title, content, ...actions) {
       resolve(box.returnValue === "done");
     }),
   );
+}
+
+/** Shows how far some work of the page is. @param {HTMLElement} place @param {string} text @param {number} done @param {number} total */
+export function stepping(place, text, done, total) {
+  fill(place, el("progress", { ariaLabel: "Progress", max: total, value: done }), el("span", "faint", text));
 }
 
 /** @param {string} name @param {Blob} content */

@@ -38,9 +38,10 @@ export function steps(plan) {
 }
 
 /** The dearest access path of some steps. @param {Step[]} some */
-function badge(some) {
+export function pathBadge(some) {
   const path = PATHS.findLast(([pattern]) => some.some((each) => pattern.test(each.step)));
-  return path && el("span", `badge ${path[2]}`, path[1]);
+  const index = /^Index\w+ (\S+)/.exec(some.find((each) => path?.[0].test(each.step))?.step ?? "")?.[1];
+  return path && el("span", `badge ${path[2]}`, path[1], index && ` on ${index}`);
 }
 
 /** @param {Figures} figures */
@@ -58,7 +59,7 @@ export function verdict(plan) {
   return el(
     "span",
     "row verdict",
-    badge(steps(plan)),
+    pathBadge(steps(plan)),
     plan.total && el("span", "faint", about(plan.total)),
     isRefused && el("span", "warning", "the scan policy refuses it"),
   );
@@ -81,7 +82,7 @@ export function picture(plan) {
   const box = el(
     "div",
     "card step",
-    el("div", "row", badge([plan]), el("strong", {}, step)),
+    el("div", "row", pathBadge([plan]), el("strong", {}, step)),
     estimate && el("div", {}, about(estimate)),
     total && el("div", {}, el("span", "faint", "total: "), about(total)),
     lines,

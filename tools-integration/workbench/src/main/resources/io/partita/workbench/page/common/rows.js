@@ -10,10 +10,15 @@ const HIDDEN_KEY = ["partita$partition", "partita$row"];
 /** They are kept beside the items, so that no form or file shows them. @type {WeakMap<Item, (Value | null)[]>} */
 const hiddenKeys = new WeakMap();
 
+/** @param {Table} table @param {string} index or empty */
+export function source(table, index) {
+  return [table.name, index].filter(Boolean).map(quotedName).join(".");
+}
+
 /** What follows SELECT in a query of items, up to WHERE. @param {Table} table @param {string} index or empty */
 export function selection(table, index = "") {
-  const outputs = table.key.length ? `VALUE "the item"` : ["the item", ...HIDDEN_KEY].map(quotedName).join(", ");
-  return `${outputs} FROM ${[table.name, index].filter(Boolean).map(quotedName).join(".")} AS "the item"`;
+  const outputs = table.key.length || table.kind === "VIEW" ? `VALUE "the item"` : ["the item", ...HIDDEN_KEY].map(quotedName).join(", ");
+  return `${outputs} FROM ${source(table, index)} AS "the item"`;
 }
 
 /** The item in a row of such a query. @param {(Value | null)[]} row @returns {Item} */
@@ -23,7 +28,7 @@ export function itemOf([value, ...hiddenKey]) {
   return item;
 }
 
-/** The clause that finds exactly this item. @param {Table} table @param {Item} item from `itemOf` */
+/** The condition that finds exactly this item. @param {Table} table @param {Item} item from `itemOf` */
 export function addressOf(table, item) {
   return table.key.length
     ? equalTo(
@@ -33,10 +38,10 @@ export function addressOf(table, item) {
     : equalTo(HIDDEN_KEY, hiddenKeys.get(item) ?? []);
 }
 
-/** A WHERE clause and its parameters. @param {string[]} names @param {(Value | null)[]} values null for a missing attribute */
+/** A condition and its parameters. @param {string[]} names @param {(Value | null)[]} values null for a missing attribute */
 export function equalTo(names, values) {
   return {
-    where: `WHERE ${names.map((name, i) => `${quotedName(name)} ${values[i] ? "= ?" : "IS MISSING"}`).join(" AND ")}`,
+    condition: names.map((name, i) => `${quotedName(name)} ${values[i] ? "= ?" : "IS MISSING"}`).join(" AND "),
     parameters: values.filter((value) => value !== null),
   };
 }

@@ -1,7 +1,7 @@
 /** Splits SQL into its words and statements, without parsing it. */
 
 const TOKEN =
-  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|(\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$)[^]*?(?:\1|$)|[Ee]'(?:[^'\\]|\\[^]|'')*(?:'|$)|'[^']*(?:'|$)|"[^"]*(?:"|$)|[\p{L}\p{N}_$]+|\S/gu;
+  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|(\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$)[^]*?(?:\1|$)|[Ee]'(?:[^'\\]|\\[^]|'')*(?:'|$)|'[^']*(?:'|$)|(?:"[^"]*(?:"|$))+|[\p{L}\p{N}_$]+|\S/gu;
 
 /** @typedef {{text: string, start: number, comments: string[]}} ScriptStatement with the lines of comment before it */
 
@@ -41,4 +41,27 @@ export function outerWords(sql) {
 export function mentions(sql, name) {
   const words = sql.toUpperCase().match(TOKEN) ?? [];
   return words.some((word, i) => words[i - 1] !== "AS" && word.replaceAll('"', "") === name.toUpperCase());
+}
+
+/** The elements of the first parentheses after some outer words; none without these words. @param {string} sql @param {string[]} keywords */
+export function listAfter(sql, ...keywords) {
+  const words = outerWords(sql);
+  const start = words.findIndex((_, i) => keywords.every((keyword, offset) => words[i + offset]?.word === keyword));
+  const close = words.findIndex(({ word }, i) => i > start && word === ")");
+  if (start < 0 || close < 0) {
+    return [];
+  }
+  const list = sql.slice(sql.indexOf("(", words[close - 1].end) + 1, words[close].start);
+  const commas = outerWords(list).filter(({ word }) => word === ",");
+  return [0, ...commas.map(({ end }) => end)].map((from, i) => list.slice(from, commas[i]?.start).trim());
+}
+
+/** A name or a text without its quotes. @param {string} token */
+export function unquoted(token) {
+  return /^["']/.test(token) ? token.slice(1, -1).replaceAll(token[0].repeat(2), token[0]) : token;
+}
+
+/** A statement that ends in a comment gets its semicolon on the next line. @param {string} sql */
+export function ended(sql) {
+  return /--[^\n]*$/.test(sql) ? `${sql}\n;\n` : `${sql};\n`;
 }

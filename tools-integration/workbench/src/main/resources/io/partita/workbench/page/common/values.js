@@ -23,6 +23,11 @@ export function attribute(item, name) {
   return Object.hasOwn(item, name) ? item[name] : null;
 }
 
+/** Whether two values or items are equal, with their members in the same order. @param {unknown} a @param {unknown} b */
+export function same(a, b) {
+  return JSON.stringify(a) === JSON.stringify(b);
+}
+
 /** As people read it. @param {Value} value */
 export function plain(value) {
   return "S" in value ? value.S : "B" in value ? value.B : literal(value);

@@ -1,24 +1,30 @@
-/** One table: its filters, the cost of their query, and its items page by page. */
+/** The tab Items: filters, the cost of their query, and the items page by page. */
 import { Cursor, cost } from "../common/api.js";
-import { attempt, button, counted, el, empty, fill, message, reason } from "../common/dom.js";
-import { grid } from "../common/grid.js";
-import { explain, missingIndexes, verdict } from "../common/plan.js";
+import { attempt, button, choice, counted, el, empty, field, fill, message, reason } from "../common/dom.js";
+import { missingIndexes, pathBadge, steps, verdict } from "../common/plan.js";
 import { itemOf } from "../common/rows.js";
-import { attribute } from "../common/values.js";
-import { changes } from "./changes.js";
-import { addItem, editItem } from "../common/editing.js";
-import { filters } from "./filters.js";
-import { transfers } from "./transfers.js";
+import { exportRows } from "../common/transfers.js";
+import { openInEditor } from "../sql/editor.js";
+import { filterForm } from "./filters.js";
+import { itemGrid } from "./item-grid.js";
+import { queryOf } from "./query.js";
 
 const PAGE = 50;
 
-/** @param {import("../common/catalog.js").Table} table @param {Record<string, string>} listed its row of SHOW TABLES */
-export function browser(table, listed) {
+/** @param {import("../common/api.js").Page} page */
+const withItems = (page) => ({ ...page, items: page.rows.map(itemOf) });
+
+/**
+ * @param {import("../common/catalog.js").Table} table
+ * @param {Required<import("./address.js").Place>} place changed in place, to that of the last query
+ * @param {(action: string) => boolean} may
+ * @param {() => void} onMove after the place has changed
+ */
+export function browser(table, place, may, onMove) {
   const plan = el("span", { className: "row", role: "status" });
   const result = el("div", "stack");
-  const form = filters(table, showPlan);
-  const live = changes(table);
-  const files = transfers(table.name, first);
+  const form = filterForm(table, place, showPlan);
+  const typedQuery = () => queryOf(table, { ...place, ...form.read() });
   let cursor = new Cursor();
   let plans = 0;
 
@@ -26,11 +32,10 @@ export function browser(table, listed) {
     const own = ++plans;
     let shown;
     try {
-      const { sql, isWhole } = form.query();
-      const found = isWhole ? null : await explain(sql);
-      shown = found
-        ? [verdict(found), ...missingIndexes(found).map((index) => el("code", "faint", index))]
-        : [el("span", "badge scan", "scan"), el("span", "faint", "reads one page at a time")];
+      const { plan: found, isPaged } = await typedQuery().planned();
+      shown = isPaged
+        ? [pathBadge(steps(found)), el("span", "faint", "reads one page at a time")]
+        : [verdict(found), ...missingIndexes(found).map((index) => el("code", "faint", index))];
     } catch (failure) {
       shown = [el("span", "error", reason(failure))];
     }
@@ -39,10 +44,26 @@ export function browser(table, listed) {
     }
   }
 
+  /** @param {Partial<typeof place>} change beside that of the filters */
+  function move(change) {
+    Object.assign(place, form.read(), change);
+    onMove();
+    showPlan();
+    return first();
+  }
+
+  /** Ascending, descending, and then without an order. @param {string} column */
+  async function onSort(column) {
+    const isSorted = place.order === column;
+    const scrolled = result.querySelector(".grid")?.scrollLeft ?? 0;
+    await move({ order: isSorted && place.isDescending ? "" : column, isDescending: isSorted && !place.isDescending });
+    result.querySelector(".grid")?.scrollTo(scrolled, 0);
+    [...result.querySelectorAll("button")].find((each) => each.matches(".sort") && each.textContent === column)?.focus();
+  }
+
   async function first() {
     cursor.close();
     const own = (cursor = new Cursor());
-    const { sql } = form.query();
     fill(
       result,
       el(
@@ -53,80 +74,96 @@ export function browser(table, listed) {
       ),
     );
     try {
-      const page = await own.run(sql, PAGE, { fetchSize: PAGE });
-      show(own, [page], 0);
+      const { sql } = await queryOf(table, place).planned();
+      if (own === cursor) {
+        show(own, [withItems(await own.run(sql, PAGE, { fetchSize: PAGE }))], 0);
+      }
     } catch (failure) {
       if (own === cursor) {
-        fill(result, message("error", reason(failure)));
+        fill(
+          result,
+          message("error", reason(failure)),
+          place.order !== "" &&
+            el(
+              "div",
+              "row",
+              button("Remove the order", () => move({ order: "" })),
+            ),
+        );
       }
     }
   }
 
-  /** @param {Cursor} own @param {import("../common/api.js").Page[]} pages those that were read @param {number} number */
+  /** @param {Cursor} own @param {ReturnType<typeof withItems>[]} pages those that were read @param {number} number */
   function show(own, pages, number) {
     if (own !== cursor) {
       return;
     }
     const page = pages[number];
-    const items = page.rows.map(itemOf);
-    const keys = [...new Set([...form.keys(), ...table.key])];
-    const present = new Set(items.flatMap(Object.keys));
-    const columns = [...new Set([...keys, ...table.columns.map((column) => column.name), ...present])].filter((name) => present.has(name));
-    const rows = items.map((item) => [
-      button("Edit", async () => (await editItem(table, item)) && first(), "small"),
-      ...columns.map((name) => attribute(item, name)),
-    ]);
+    const rows = itemGrid(page.items, { table, place, keys: form.keys(), may, onSort, onStale: first });
     const previous = Object.assign(
       button("Previous", () => show(own, pages, number - 1)),
       { disabled: number === 0 },
     );
     const next = button("Next", async () => {
       next.disabled = true;
-      pages[number + 1] ??= await own.more(PAGE);
+      pages[number + 1] ??= withItems(await own.more(PAGE));
       show(own, pages, number + 1);
     });
     next.disabled = !page.hasMore;
     const hadFocus = result.contains(document.activeElement) || number > 0;
+    const advice = place.filters.length > 0 ? "No item passes the filters." : may("PutItem") ? "Add an item, or import a file." : "";
     fill(
       result,
-      el("div", "row", el("span", "faint spread", `Page ${number + 1} · ${counted(items.length, "item")} · ${cost(page)}`), previous, next),
+      el(
+        "div",
+        "row",
+        el("span", "faint spread", `Page ${number + 1} · ${counted(page.items.length, "item")} · ${cost(page)}`),
+        rows.actions,
+        el("span", "row", previous, next),
+      ),
       page.warnings.map((warning) => message("warning", warning)),
-      items.length ? grid(["", ...columns], rows, keys) : empty("No items", "Change the filters, add an item, or import a file."),
+      page.items.length ? rows.element : empty("No items", advice),
     );
     if (hadFocus) {
       (page.hasMore ? next : previous).focus();
     }
   }
 
-  const search = el(
-    "form",
-    "card",
-    form.list,
-    el("div", "row", el("button", { type: "submit", className: "primary" }, "Run"), form.path, form.addButton, plan),
-  );
+  /** @param {HTMLElement} status */
+  function exportItems(status) {
+    const isNarrowed = place.filters.length > 0 || place.order !== "" || place.index !== "";
+    const scope = choice("", [
+      ["query", "All pages of this query"],
+      ["table", `All of ${table.name}`],
+    ]);
+    const remark = el(
+      "p",
+      "faint",
+      "An export may scan, whatever the scan policy says. CSV reads the items twice, and has no sets or binaries.",
+    );
+    return exportRows(status, table.name, [isNarrowed && field("Items", scope), remark], () => ({
+      table: table.name,
+      sql: isNarrowed && scope.value === "query" ? queryOf(table, place).forExport : undefined,
+    }));
+  }
+
+  const run = el("button", { type: "submit", className: "primary" }, "Run");
+  const asSql = button("Open as SQL", () => openInEditor(typedQuery().text));
+  const search = el("form", "card", form.list, el("div", "row", run, form.path, form.addButton, asSql, plan));
   search.oninput = showPlan;
   search.onsubmit = (event) => {
     event.preventDefault();
-    attempt(first);
+    attempt(() => move({}));
   };
   showPlan();
-  const size = Number(listed.items) > 0 ? `about ${counted(Number(listed.items), "item")}` : "";
-  const head = el(
-    "div",
-    "row",
-    el("h1", {}, table.name),
-    el("span", "faint spread", size),
-    button("Add item", async () => (await addItem(table)) && first()),
-    files.buttons,
-    live.toggle,
-  );
   return {
-    elements: [head, files.status, live.element, search, result],
+    elements: [search, result],
     first,
+    exportItems,
     close() {
       cursor.close();
       cursor = new Cursor();
-      live.stop();
     },
   };
 }

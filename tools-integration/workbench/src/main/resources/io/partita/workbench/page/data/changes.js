@@ -23,7 +23,13 @@ export function changes(table) {
     try {
       const sql = `SELECT "time", kind, keys, old, new FROM CHANGES(${quotedName(table.name)}) FOLLOW`;
       for (let page = await own.run(sql, 1); page.hasMore; page = await own.more(1)) {
-        body.prepend(el("tr", {}, page.rows[0].map(cell)));
+        body.prepend(
+          el(
+            "tr",
+            {},
+            page.rows[0].map((value) => cell(value)),
+          ),
+        );
         body.children[KEPT]?.remove();
       }
       element.append(message("warning", "The stream has ended."));

@@ -1,84 +1,65 @@
-/** The choice of an index and the conditions, as a query. */
-import { valueType } from "../common/catalog.js";
+/** The controls for an index and for conditions. */
+import { readablePaths } from "../common/catalog.js";
 import { button, choice, el } from "../common/dom.js";
-import { selection } from "../common/rows.js";
-import { literal, quotedName, quotedText, typed } from "../common/values.js";
+import { OPERATORS, TESTS } from "./query.js";
 
-/** @type {Map<string, (name: string, value: string) => string>} */
-const OPERATORS = new Map([
-  ...["=", "<>", "<", "<=", ">", ">="].map(
-    (sign) => /** @type {const} */ ([sign, (/** @type {string} */ name, /** @type {string} */ value) => `${name} ${sign} ${value}`]),
-  ),
-  ["begins with", (name, value) => `begins_with(${name}, ${value})`],
-  ["contains", (name, value) => `contains(${name}, ${value})`],
-  ["exists", (name) => `${name} IS NOT MISSING`],
-  ["is missing", (name) => `${name} IS MISSING`],
-]);
+/** @typedef {import("./address.js").Filter} Filter */
 
-/** @param {import("../common/catalog.js").Table} table @param {() => void} onChange */
-export function filters(table, onChange) {
+/** @param {import("../common/catalog.js").Table} table @param {{index: string, filters: Filter[]}} first @param {() => void} onChange */
+export function filterForm(table, first, onChange) {
+  const paths = readablePaths(table);
   const path = choice(
     "Table or index",
-    table.paths.map((each) => [each.name, each.name ? `Index ${each.name}` : "Table"]),
+    paths.map((each) => [each.name, each.name ? `Index ${each.name}` : "Table"]),
   );
+  path.selectedIndex = Math.max(
+    0,
+    paths.findIndex((each) => each.name === first.index),
+  );
+  path.hidden = paths.length === 1;
   const list = el("div", "stack");
-  /** @type {Map<Element, () => string | false>} */
-  const conditions = new Map();
-  const keys = () => table.paths[path.selectedIndex];
+  /** @type {Map<Element, () => Filter>} */
+  const rows = new Map();
+  const keys = () => [...paths[path.selectedIndex].partition, ...paths[path.selectedIndex].sort];
 
-  /** @param {string} first */
-  function add(first) {
-    const name = Object.assign(
-      choice(
-        "Attribute",
-        table.columns.map((column) => column.name),
-      ),
-      { value: first },
-    );
-    const operator = choice("Operator", [...OPERATORS.keys()]);
-    const value = el("input", { ariaLabel: "Value", placeholder: "any value", size: 36 });
-    const row = el("div", "row", name, operator, value);
-    row.append(
-      button(
-        "Remove",
-        () => {
-          row.remove();
-          onChange();
-        },
-        "small",
-      ),
-    );
-    conditions.set(row, () => {
-      const type = valueType(table.columns[name.selectedIndex]);
-      value.hidden = /exists|missing/.test(operator.value);
-      // SQL reads a quoted literal as the type of the attribute.
-      const operand = () =>
-        /^[NB]S?$/.test(type) && !value.hidden ? literal(typed(type[0], value.value.trim())) : quotedText(value.value);
-      return (value.hidden || value.value !== "") && (OPERATORS.get(operator.value)?.(quotedName(name.value), operand()) ?? false);
-    });
+  /** @param {Partial<Filter>} filter */
+  function add({ column = table.columns[0]?.name ?? "", operator = "=", value = "" }) {
+    const name = Object.assign(choice("Attribute", [...new Set([...table.columns.map((each) => each.name), column])]), { value: column });
+    const test = Object.assign(choice("Operator", OPERATORS), { value: operator });
+    const input = el("input", { ariaLabel: "Value", placeholder: "any value", value, hidden: TESTS.has(operator) });
+    // The field drops the line breaks that the key of a link may have.
+    const shown = input.value;
+    const remove = () => {
+      rows.delete(row);
+      row.remove();
+      onChange();
+    };
+    const row = el("div", "row filter", name, test, input, button("Remove", remove, "small"));
+    test.oninput = () => (input.hidden = TESTS.has(test.value));
+    rows.set(row, () => ({ column: name.value, operator: test.value, value: input.value === shown ? value : input.value }));
     list.append(row);
   }
 
-  function reset() {
+  function offerKeys() {
     list.replaceChildren();
-    conditions.clear();
-    [...keys().partition, ...keys().sort].forEach(add);
+    rows.clear();
+    keys().forEach((column) => add({ column }));
   }
 
-  path.addEventListener("input", reset);
-  reset();
+  path.oninput = offerKeys;
+  first.filters.forEach(add);
+  if (rows.size === 0) {
+    offerKeys();
+  }
   return {
     path,
     list,
-    addButton: button("Add filter", () => add(table.columns[0].name)),
-    keys: () => [...keys().partition, ...keys().sort],
-    /** Without a condition every item is a row, so a page costs what it shows, however large the table is. */
-    query() {
-      const where = [...list.children].map((row) => conditions.get(row)?.()).filter(Boolean);
-      return {
-        isWhole: where.length === 0,
-        sql: `SELECT ${where.length ? "" : "/*+ SCAN(allow) SEGMENTS(1) */ "}${selection(table, path.value)}${where.length ? ` WHERE ${where.join(" AND ")}` : ""}`,
-      };
-    },
+    keys,
+    addButton: button("Add filter", () => add({})),
+    /** A filter without a value is left out. */
+    read: () => ({
+      index: path.value,
+      filters: [...rows.values()].map((read) => read()).filter(({ operator, value }) => value !== "" || TESTS.has(operator)),
+    }),
   };
 }

@@ -1,45 +1,186 @@
-/** The view Data: the list of tables, and the chosen one. */
-import { describe, tables } from "../common/catalog.js";
-import { button, el, empty, entry, fill } from "../common/dom.js";
+/** The view Data: the list of tables and views, and the one that the address names. */
+import { describe, kindOf, tables } from "../common/catalog.js";
+import { button, counted, el, empty, entry, fileButton, fill, frame } from "../common/dom.js";
+import { rightsOn } from "../common/rights.js";
+import { addItem } from "../edit/dialogs.js";
+import { currentPlace, fragmentOf } from "./address.js";
 import { browser } from "./browser.js";
+import { changes } from "./changes.js";
+import { importFile } from "./import.js";
+import { structure } from "./structure.js";
+
+/** @typedef {import("../common/catalog.js").Listed} Listed */
+/** @typedef {import("./address.js").Place} Place */
 
 /** @returns {import("../common/dom.js").View} */
 export function dataView() {
   const side = el("aside");
   const content = el("section", "content");
-  let chosen = "";
-  /** @type {ReturnType<typeof browser> | undefined} */
+  /** The progress and the outcome of an import or export. */
+  const status = el("div", "stack");
+  /** @type {{place: Place, definition: string, close: () => void} | undefined} */
   let shown;
+  let turns = 0;
 
-  /** @param {string} name @param {boolean} keeps whether a table that is open stays as it is */
-  async function show(name, keeps) {
-    const all = await tables();
-    const listed = all.find((row) => row.table_name === name) ?? all[0];
-    const entries = all.map((row) => entry(row.table_name, row === listed, () => show(row.table_name, false)));
-    const hadFocus = side.contains(document.activeElement);
-    fill(side, el("h2", {}, "Tables"), entries, !listed && el("p", "faint", "None yet"));
-    if (hadFocus) {
-      entries[all.indexOf(listed)]?.focus();
+  /** @param {Place} place */
+  function remember(place) {
+    if (location.hash !== fragmentOf(place)) {
+      history.pushState(null, "", fragmentOf(place));
     }
-    if (keeps && listed?.table_name === chosen) {
-      return;
-    }
-    const table = listed && (await describe(listed));
-    shown?.close();
-    chosen = table?.name;
-    shown = table && browser(table, listed);
-    fill(
-      content,
-      shown?.elements ??
-        empty(
-          "This database has no tables",
-          "Start from a sample or a design of your own, or write CREATE TABLE.",
-          button("Design tables", () => (location.hash = "#model"), "primary"),
-          button("Write SQL", () => (location.hash = "#sql")),
-        ),
-    );
-    await shown?.first();
   }
 
-  return { element: el("div", "view", side, content), show: () => show(chosen, true) };
+  function clear() {
+    shown?.close();
+    shown = undefined;
+    fill(content, status, el("progress", { ariaLabel: "Progress" }));
+  }
+
+  /** The progress of a transfer stays, because it has the button that stops it. */
+  function forgetOutcome() {
+    if (!status.querySelector("progress")) {
+      fill(status);
+    }
+  }
+
+  /** @param {Place} place */
+  function go(place, keepsOutcome = false) {
+    if (!keepsOutcome) {
+      forgetOutcome();
+    }
+    remember(place);
+    clear();
+    return show();
+  }
+
+  /** @param {string} text @param {string} [table] or else a new one */
+  const importButton = (text, table) =>
+    fileButton(text, "", async (file) => {
+      const filled = await importFile(file, table, status);
+      if (filled && !element.hidden) {
+        await go({ table: filled }, true);
+      }
+    });
+
+  /** @param {Listed[]} all @param {Listed | undefined} chosen @param {string} tab @param {boolean} mayCreate */
+  function showList(all, chosen, tab, mayCreate) {
+    const [own, views, system] = ["TABLE", "VIEW", "SYSTEM TABLE"].map((kind) =>
+      all.filter((each) => each.kind === kind).map((each) => entry(each.name, each === chosen, () => go({ table: each.name, tab }))),
+    );
+    const hadFocus = side.contains(document.activeElement);
+    fill(
+      side,
+      el("h2", {}, "Tables"),
+      own.length ? own : el("p", "faint", "None yet"),
+      views.length > 0 && [el("h2", {}, "Views"), ...views],
+      system.length > 0 && el("details", { open: chosen?.kind === "SYSTEM TABLE" }, el("summary", {}, "System tables"), system),
+      mayCreate && el("div", "below", importButton("New table from a file")),
+    );
+    if (hadFocus) {
+      [...own, ...views, ...system].find((each) => each.ariaPressed === "true")?.focus();
+    }
+  }
+
+  /** @param {import("../common/catalog.js").Table} table @param {Required<Place>} place @param {import("../common/rights.js").Rights | null} rights null if it cannot be edited */
+  async function showTable(table, place, rights) {
+    const may = rights?.may ?? (() => false);
+    const items = place.tab === "structure" ? null : browser(table, place, may, () => remember(place));
+    const live = changes(table);
+    const close = () => {
+      items?.close();
+      live.stop();
+    };
+    shown = { place, definition: table.definition, close };
+    const facts = [table.size > 0 && `about ${counted(table.size, "item")}`, kindOf(table)].filter(Boolean).join(" · ");
+    const actions = items && [
+      may("PutItem") && button("Add item", async () => (await addItem(table)) && items.first()),
+      ...(may("PutItem") ? importButton("Import", table.name) : []),
+      button("Export", () => items.exportItems(status)),
+      rights && live.toggle,
+    ];
+    fill(
+      content,
+      el(
+        "div",
+        "row",
+        el("h1", {}, table.name),
+        el("span", "faint", facts),
+        !rights?.mayWrite && el("span", "badge warning", rights?.refusal(`change ${table.name}`) ?? "read-only"),
+        el("span", "spread"),
+        el("span", "row", actions),
+      ),
+      table.comment !== "" && el("p", "faint", table.comment),
+      el(
+        "div",
+        "tabs",
+        entry("Items", items !== null, () => go({ ...place, tab: "" })),
+        entry("Structure", !items, () => go({ ...place, tab: "structure" })),
+      ),
+      status,
+      live.element,
+      items?.elements ?? structure(table),
+    );
+    await items?.first();
+  }
+
+  /** @param {string} wanted @param {boolean} mayCreate */
+  function nothing(wanted, mayCreate) {
+    if (wanted) {
+      return empty(`There is no table ${wanted}`, "It may have been dropped or renamed. Choose a table from the list.");
+    }
+    const ways = [
+      ...importButton("Import a file"),
+      button("Design tables", () => (location.hash = "#model")),
+      button("Write SQL", () => (location.hash = "#sql")),
+    ];
+    return empty(
+      "This database has no tables",
+      mayCreate ? "Start from a CSV or JSON file, from a design, or with CREATE TABLE." : "",
+      ...(mayCreate ? ways : []),
+    );
+  }
+
+  /** A table that is open at the same place stays as it is, unless its definition has changed. */
+  async function show() {
+    const turn = ++turns;
+    // The link of the navigation has no place, and leads back to the last one.
+    if (shown && !location.hash.includes("?")) {
+      history.replaceState(null, "", fragmentOf(shown.place));
+    }
+    const place = currentPlace();
+    if (shown && shown.place.table !== place.table) {
+      forgetOutcome();
+    }
+    if (!shown || fragmentOf(shown.place) !== fragmentOf(place)) {
+      clear();
+    }
+    try {
+      const [all, { may }] = await Promise.all([tables(), rightsOn()]);
+      const listed = all.find((each) => (place.table ? each.name === place.table : each.kind !== "SYSTEM TABLE"));
+      if (turn !== turns) {
+        return;
+      }
+      showList(all, listed, place.tab, may("CreateTable"));
+      const [table, rights] = await Promise.all([listed && describe(listed), listed?.kind === "TABLE" ? rightsOn(listed.name) : null]);
+      if (turn !== turns || (table && table.definition === shown?.definition)) {
+        return;
+      }
+      clear();
+      if (!table) {
+        fill(content, status, nothing(place.table, may("CreateTable")));
+        return;
+      }
+      place.table = table.name;
+      if (/^(#data)?$/.test(location.hash)) {
+        history.replaceState(null, "", fragmentOf(place));
+      }
+      await showTable(table, place, rights);
+    } finally {
+      if (turn === turns) {
+        content.querySelector(":scope > progress")?.remove();
+      }
+    }
+  }
+
+  const element = frame("Tables", side, content);
+  return { element, show };
 }

@@ -1,5 +1,5 @@
 /** The model files of NoSQL Workbench for Amazon DynamoDB. */
-import { valueType } from "../common/catalog.js";
+import { columnNamed } from "../common/catalog.js";
 import { reason } from "../common/dom.js";
 import { parts, quotedName } from "../common/values.js";
 import { insertion } from "./script-files.js";
@@ -73,13 +73,21 @@ export function readAmazonModel(text, name) {
   }
 }
 
+/** @param {import("../common/catalog.js").Table} table @param {import("../common/catalog.js").Keys} index */
+export function projectionOf(table, index) {
+  const included = table.clauses.indexes.get(index.name)?.included;
+  return included?.length
+    ? { ProjectionType: "INCLUDE", NonKeyAttributes: included }
+    : { ProjectionType: index.listed?.projection === "keys only" ? "KEYS_ONLY" : "ALL" };
+}
+
 /** @param {import("./draft.js").DraftTable} table */
 function amazonTable(table) {
   /** @param {import("../common/catalog.js").Keys} keys */
   function keyAttributes({ name, partition, sort }) {
     const [PartitionKey, SortKey] = [...partition, ...sort].map((key) => ({
       AttributeName: key,
-      AttributeType: valueType(table.columns.find((column) => column.name === key)),
+      AttributeType: columnNamed(table, key)?.stored ?? "",
     }));
     if (table.key.length === 0 || partition.length !== 1 || sort.length > 1 || !KEY_TYPES.has(PartitionKey.AttributeType)) {
       throw new Error(
@@ -89,9 +97,13 @@ function amazonTable(table) {
     return { PartitionKey, SortKey };
   }
 
-  const types = new Map(table.columns.filter((column) => column.isDeclared).map((column) => [column.name, valueType(column)]));
+  const types = new Map(
+    table.columns
+      .filter((column) => column.isDeclared && !["JSON", "ANY"].includes(column.stored))
+      .map((column) => [column.name, column.stored]),
+  );
   table.items.flatMap(Object.entries).forEach(([name, value]) => types.set(name, types.get(name) ?? parts(value)[0]));
-  if (table.indexes.some((index) => index.scope !== "global")) {
+  if (table.paths.some((path) => path.listed?.scope === "local")) {
     throw new Error(`NoSQL Workbench has no local indexes, and ${table.name} has one; save the model as SQL.`);
   }
   return {
@@ -100,13 +112,9 @@ function amazonTable(table) {
     NonKeyAttributes: [...types]
       .filter(([name]) => !table.key.includes(name))
       .map(([AttributeName, AttributeType]) => ({ AttributeName, AttributeType })),
-    GlobalSecondaryIndexes: table.indexes.map(({ index_name, projection }, i) => {
-      const included = /\((.*)\)/s.exec(projection)?.[1].split(", ");
-      const Projection = included
-        ? { ProjectionType: "INCLUDE", NonKeyAttributes: included }
-        : { ProjectionType: projection === "all" ? "ALL" : "KEYS_ONLY" };
-      return { IndexName: index_name, KeyAttributes: keyAttributes(table.paths[i + 1]), Projection };
-    }),
+    GlobalSecondaryIndexes: table.paths
+      .slice(1)
+      .map((path) => ({ IndexName: path.name, KeyAttributes: keyAttributes(path), Projection: projectionOf(table, path) })),
     TableData: table.items,
     DataAccess: { MySql: {} },
     BillingMode: "PAY_PER_REQUEST",

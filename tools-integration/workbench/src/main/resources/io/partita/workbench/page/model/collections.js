@@ -1,4 +1,5 @@
 /** The item collections of a table or index, coloured by entity. */
+import { readablePaths } from "../common/catalog.js";
 import { button, el } from "../common/dom.js";
 import { shortened } from "../common/grid.js";
 import { addressOf } from "../common/rows.js";
@@ -19,7 +20,7 @@ function entityOf(table, item) {
 
 /** @param {DraftTable} table @param {number} position of the path @param {(item: Item) => unknown} onEdit */
 export function collections(table, position, onEdit) {
-  const { partition, sort } = table.paths[position];
+  const { partition, sort, parts } = readablePaths(table)[position];
   const text = (/** @type {Item} */ item, /** @type {string[]} */ names) =>
     names.map((name) => shortened(attribute(item, name) ?? { NULL: true })).join(", ");
   const identity = (/** @type {Item} */ item) => JSON.stringify(addressOf(table, item).parameters);
@@ -61,7 +62,7 @@ export function collections(table, position, onEdit) {
   const head = el(
     "tr",
     {},
-    el("th", "key", `${partition.join(", ")} (partition key)`),
+    el("th", "key", parts.length ? `${partition.join(", ") || parts[0]} (partition key)` : "No key"),
     sort.length > 0 && el("th", "key", `${sort.join(", ")} (sort key)`),
     el("th", { colSpan: width + 1 }, "Attributes"),
   );
@@ -69,7 +70,7 @@ export function collections(table, position, onEdit) {
     el(
       "div",
       "row",
-      kinds.map((entity) => coloured(el("span", "badge", entity), entity)),
+      kinds.filter((entity) => kinds.length > 1 || entity !== table.name).map((entity) => coloured(el("span", "badge", entity), entity)),
     ),
     el(
       "div",

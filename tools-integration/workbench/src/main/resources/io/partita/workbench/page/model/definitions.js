@@ -1,15 +1,15 @@
 /** The statements that define the tables of a model, made of what SHOW CREATE TABLE prints. */
-import { statementsOf } from "../common/script.js";
+import { outerWords, statementsOf, unquoted } from "../common/script.js";
 import { quotedName } from "../common/values.js";
 
-/** @typedef {import("./draft.js").DraftTable} DraftTable */
+/** @typedef {import("./schema.js").DefinedTable} DefinedTable */
 
 // Both also match quoted text, so that they find nothing within it.
 const IDENTITY = /'[^']*'|"[^"]*"|( AS IDENTITY)/g;
 const FOREIGN_KEY = /'[^']*'|"[^"]*"|,\n +(CONSTRAINT (?:"[^"]*"|[^" ])+ FOREIGN KEY (?:"[^"]*"|[^"\n])*?)(?=,?\n)/g;
 
-/** @param {string} sql @param {DraftTable} parent */
-export function refersTo(sql, parent) {
+/** @param {string} sql @param {DefinedTable} parent */
+function refersTo(sql, parent) {
   return [parent.name, quotedName(parent.name)].some((name) => sql.includes(`REFERENCES ${name} `));
 }
 
@@ -18,7 +18,7 @@ export function restart(table, column, next) {
   return `ALTER TABLE ${quotedName(table)} ALTER COLUMN ${quotedName(column)} RESTART WITH ${next}`;
 }
 
-/** Adds the start and the increment of the identity column. AUTO_INCREMENT has no place for them. @param {DraftTable} table */
+/** Adds the start and the increment of the identity column. AUTO_INCREMENT has no place for them. @param {DefinedTable} table */
 function withNumbering({ name, definition, identity }) {
   if (!identity || (identity.start === 1n && identity.increment === 1n)) {
     return definition;
@@ -31,7 +31,7 @@ function withNumbering({ name, definition, identity }) {
 /**
  * A foreign key to its own table or a later one is among `lateKeys`, which must run after all tables and items are there.
  *
- * @param {DraftTable[]} tables
+ * @param {DefinedTable[]} tables
  */
 export function definitionsOf(tables) {
   /** @type {string[]} */
@@ -47,4 +47,36 @@ export function definitionsOf(tables) {
     return statementsOf(script).map(({ text }) => text);
   });
   return { creations, lateKeys };
+}
+
+/**
+ * A copy of a model in which a table has one more local index. Only CREATE TABLE can make one, so that statement changes.
+ *
+ * @param {import("./script-files.js").Model} model
+ * @param {string} table
+ * @param {string} index as an element of CREATE TABLE
+ */
+export function withLocalIndex(model, table, index) {
+  const creates = (/** @type {string} */ sql) => {
+    const name = /^CREATE\s+TABLE\b/i.test(sql) && outerWords(sql)[2];
+    return name && unquoted(sql.slice(name.start, name.end)) === table;
+  };
+  const extended = (/** @type {string[]} */ statements) => {
+    const place = statements.findLastIndex(creates);
+    if (place < 0) {
+      throw new Error(
+        `A local index can only be created with its table, and ${table} is in the database or in a migration already. Add a global index.`,
+      );
+    }
+    const sql = statements[place];
+    const end = outerWords(sql).find(({ word }) => word === ")")?.start;
+    return statements.with(place, `${sql.slice(0, end).trimEnd()},\n    ${index}\n${sql.slice(end)}`);
+  };
+  const { statements, unmigrated, unapplied } = model;
+  return {
+    ...model,
+    statements: extended(statements),
+    unmigrated: unmigrated && extended(unmigrated),
+    unapplied: unapplied && extended(unapplied),
+  };
 }

@@ -1,30 +1,33 @@
 /** A model while it is designed. It lives in an empty database of its own, so the real planner judges it. */
 import { listing, openSession, run } from "../common/api.js";
-import { describe, tables } from "../common/catalog.js";
-import { reason } from "../common/dom.js";
+import { readablePaths, tables } from "../common/catalog.js";
+import { reason, stepping } from "../common/dom.js";
 import { itemOf, selection } from "../common/rows.js";
 import { mentions } from "../common/script.js";
 import { quotedName } from "../common/values.js";
-import { definitionsOf, refersTo } from "./definitions.js";
 import { sampleStatements } from "./sample-items.js";
+import { definedTable, schemaOf } from "./schema.js";
 
 /** @typedef {import("../common/values.js").Item} Item */
-/** @typedef {{column: string, start: bigint, increment: bigint}} Identity */
 /**
- * @typedef {import("../common/catalog.js").Table & {definition: string, identity?: Identity, indexes: Record<string, string>[], items: Item[], collections: Item[][]}} DraftTable
- *   its collections are the items of each path, in the order of its keys
+ * @typedef {import("./schema.js").DefinedTable & {items: Item[], collections: Item[][]}} DraftTable
+ *   its collections are the items of each readable path, in the order of its keys
  */
+/** @typedef {Awaited<ReturnType<typeof openDraft>>} Draft */
+/** @typedef {Awaited<ReturnType<Draft["state"]>>} DraftState */
 
 /** Release 0.3.0 saved these system tables with a model. The statements beside them make them again. */
 const OF_SYSTEM_TABLE = /^(CREATE TABLE|INSERT INTO) "?partita_(sequences|views)\b/;
 
-/** @param {import("./script-files.js").Model} model */
-export async function openDraft(model) {
+/** @param {import("./script-files.js").Model} model @param {HTMLElement} progress */
+export async function openDraft(model, progress) {
   const session = await openSession("model");
   /** Where each sequence began before the first item. A restart changes what SHOW SEQUENCES says. @type {Map<string, string>} */
   const starts = new Map();
   let hasNewSequences = false;
-  for (const sql of model.statements.filter((each) => !OF_SYSTEM_TABLE.test(each))) {
+  const statements = model.statements.filter((each) => !OF_SYSTEM_TABLE.test(each));
+  for (const [done, sql] of statements.entries()) {
+    stepping(progress, `Opening ${model.name}`, done, statements.length);
     try {
       if (hasNewSequences && /^(INSERT|UPSERT)\b/i.test(sql)) {
         for (const row of await listing("SHOW SEQUENCES", session)) {
@@ -41,48 +44,16 @@ export async function openDraft(model) {
   }
   const sequences = model.statements.filter((sql) => /^CREATE\s+SEQUENCE/i.test(sql));
 
-  /** @param {string} table @returns {Promise<Identity | undefined>} */
-  async function identityOf(table) {
-    const [found] = await listing(
-      `SELECT column_name, PG_GET_SERIAL_SEQUENCE(table_name, column_name) AS sequence_name
-       FROM information_schema.columns WHERE table_name = ? AND is_identity = 'YES'`,
-      { ...session, parameters: [{ S: table }] },
-    );
-    const row = found && (await listing("SHOW SEQUENCES", session)).find((each) => each.sequence_name === found.sequence_name);
-    if (!row) {
-      return undefined;
-    }
-    const start = BigInt(starts.get(row.sequence_name) ?? row.start_value);
-    return { column: found.column_name, start, increment: BigInt(row.increment) };
-  }
-
-  /** @param {Record<string, string>} listed @returns {Promise<DraftTable>} */
+  /** @param {import("../common/catalog.js").Listed} listed @returns {Promise<DraftTable>} */
   async function read(listed) {
-    const table = await describe(listed, session);
-    const name = quotedName(table.name);
+    const table = await definedTable(listed, session, starts);
     const collections = [];
-    for (const path of table.paths) {
+    for (const path of readablePaths(table)) {
       const order = [...path.partition, ...path.sort].map(quotedName).join(", ");
-      collections.push((await run(`SELECT ${selection(table, path.name)}${order && ` ORDER BY ${order}`}`, session)).rows.map(itemOf));
+      const sql = `SELECT ${selection(table, path.name)}${path.condition && ` WHERE ${path.condition}`}${order && ` ORDER BY ${order}`}`;
+      collections.push((await run(sql, session)).rows.map(itemOf));
     }
-    const [{ statement }] = await listing(`SHOW CREATE TABLE ${name}`, session);
-    return {
-      ...table,
-      identity: await identityOf(table.name),
-      definition: statement,
-      indexes: await listing(`SHOW INDEXES FROM ${name}`, session),
-      items: collections[0],
-      collections,
-    };
-  }
-
-  /** The statements that make the views, each after the views that it reads. */
-  async function views() {
-    const statements = [];
-    for (const view of inOrder(await listing("SHOW VIEWS", session), (reader, other) => mentions(reader.query, other.view_name))) {
-      statements.push((await listing(`SHOW CREATE VIEW ${quotedName(view.view_name)}`, session))[0].statement);
-    }
-    return statements;
+    return { ...table, items: collections[0], collections };
   }
 
   /** The statements that move the model's sequences past the numbers that its items have taken. */
@@ -99,43 +70,25 @@ export async function openDraft(model) {
 
   return {
     ...session,
+    /** Changes a definition, and notes the statement for the next migration and for the database. @param {string} sql */
+    async change(sql) {
+      await run(sql, session);
+      model.unmigrated?.push(sql);
+      model.unapplied?.push(sql);
+    },
     /** The tables as they are now, and the statements that make them without and with their items. */
     async state() {
       const all = [];
-      // Unlike SHOW TABLES, this leaves out the system tables.
-      const own = new Set((await listing("SELECT table_name FROM information_schema.tables", session)).map((row) => row.table_name));
-      for (const listed of (await tables(session)).filter((row) => own.has(row.table_name))) {
+      for (const listed of (await tables(session)).filter(({ kind }) => kind === "TABLE")) {
         all.push(await read(listed));
       }
-      const ordered = inOrder(all, (child, parent) => refersTo(child.definition, parent));
-      const { creations, lateKeys } = definitionsOf(ordered);
-      const first = [...sequences, ...creations, ...(await views())];
+      const { tables: ordered, others, first, lateKeys } = await schemaOf(all, sequences, session);
       return {
         tables: ordered,
+        others,
         definitions: [...first, ...lateKeys],
         statements: [...first, ...ordered.flatMap(sampleStatements), ...(await restarts()), ...lateKeys],
       };
     },
   };
-}
-
-/**
- * Puts each element after the others that it needs.
- *
- * @template T
- * @param {T[]} open
- * @param {(element: T, other: T) => boolean} needs
- * @returns {T[]}
- */
-function inOrder(open, needs) {
-  const free = open.filter((each) => !open.some((other) => other !== each && needs(each, other)));
-  return free.length === 0
-    ? open
-    : [
-        ...free,
-        ...inOrder(
-          open.filter((each) => !free.includes(each)),
-          needs,
-        ),
-      ];
 }

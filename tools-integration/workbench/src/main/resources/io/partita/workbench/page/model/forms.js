@@ -1,66 +1,25 @@
-/** The dialogs that add tables, indexes and access patterns to a model. */
-import { run } from "../common/api.js";
-import { choice, dialog, el, field } from "../common/dom.js";
+/** The dialogs that change the title, the access patterns and any definition of a model. */
+import { dialog, el, field, required } from "../common/dom.js";
 import { explain } from "../common/plan.js";
 import { statementsOf } from "../common/script.js";
-import { quotedName } from "../common/values.js";
 
 /** @typedef {import("../common/api.js").Options} Options */
 
-/** @param {HTMLInputElement} input */
-function required(input) {
-  if (input.value.trim() === "") {
-    throw new Error(`${input.ariaLabel} is empty; fill it in.`);
-  }
-  return input.value.trim();
-}
-
-function keyFields() {
-  const keys = ["Partition", "Sort"].map((role) => ({ role, name: el("input"), type: choice("", ["STRING", "NUMBER", "BINARY"]) }));
-  return {
-    elements: keys.map(({ role, name, type }) =>
-      el("div", "row", field(`${role} key`, name), field(`Type of the ${role.toLowerCase()} key`, type)),
-    ),
-    sql: () =>
-      keys
-        .filter(({ name }, i) => i === 0 || name.value.trim())
-        .map(({ role, name, type }) => `${quotedName(required(name))} ${type.value} ${role.toUpperCase()} KEY`)
-        .join(", "),
+/** For what no other dialog offers. @param {import("./draft.js").Draft} draft */
+export function changeWithSql(draft) {
+  const sql = el("textarea", {
+    className: "value large",
+    spellcheck: false,
+    placeholder: "ALTER TABLE orders RENAME COLUMN total TO amount",
+  });
+  const change = () => {
+    const statements = statementsOf(sql.value);
+    if (statements.length !== 1 || !/^(CREATE|ALTER|DROP)\s+(?!\s|SEQUENCE)/i.test(statements[0].text)) {
+      throw new Error("Write one statement that creates, alters or drops a table, an index, a view or a type.");
+    }
+    return draft.change(statements[0].text);
   };
-}
-
-/** @param {Options} draft */
-export function addTable(draft) {
-  const name = el("input");
-  const keys = keyFields();
-  const remark = el("p", "faint", "Items with one partition key form a collection, which one query reads in the order of the sort key.");
-  return dialog(
-    "New table",
-    [field("Name", name), ...keys.elements, remark],
-    ["Add", () => run(`CREATE TABLE ${quotedName(required(name))} (${keys.sql()})`, draft)],
-  );
-}
-
-/** @param {string} table @param {Options} draft */
-export function addIndex(table, draft) {
-  const name = el("input");
-  const keys = keyFields();
-  const projection = choice("", [
-    ["ALL", "All attributes"],
-    ["KEYS_ONLY", "Keys only"],
-  ]);
-  return dialog(
-    `New global index of ${table}`,
-    [field("Name", name), ...keys.elements, field("Projection", projection)],
-    [
-      "Add",
-      () =>
-        run(
-          `CREATE GLOBAL INDEX ${quotedName(required(name))} ON ${quotedName(table)} (${keys.sql()}) PROJECTION ${projection.value}`,
-          draft,
-        ),
-    ],
-  );
+  return dialog("Change the model with SQL", [field("Statement", sql)], ["Run", change]);
 }
 
 /** Changes the pattern. @param {import("./script-files.js").Pattern} pattern @param {Options} draft */

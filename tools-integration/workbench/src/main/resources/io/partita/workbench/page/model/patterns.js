@@ -9,7 +9,7 @@ import { editPattern } from "./forms.js";
 
 /**
  * @param {Pattern[]} patterns changed in place
- * @param {import("../common/api.js").Options} draft
+ * @param {import("./draft.js").Draft} draft
  * @param {(change: () => unknown) => () => Promise<void>} changing makes an action that shows the model again
  */
 export async function patternList(patterns, draft, changing) {
@@ -46,7 +46,7 @@ export async function patternList(patterns, draft, changing) {
             el("code", "warning", index),
             button(
               "Add this index",
-              changing(() => run(index, draft)),
+              changing(() => draft.change(index)),
               "small",
             ),
           ),

@@ -1,9 +1,19 @@
 /** A model as a SQL script: its title in a comment, its tables and items, and then its access patterns, each under its name. */
-import { statementsOf } from "../common/script.js";
+import { ended, statementsOf } from "../common/script.js";
 import { literal, quotedName } from "../common/values.js";
 
 /** @typedef {{name: string, sql: string}} Pattern */
-/** @typedef {{name: string, description: string, statements: string[], patterns: Pattern[]}} Model */
+/**
+ * @typedef {object} Model
+ * @property {string} name
+ * @property {string} description
+ * @property {string[]} statements
+ * @property {Pattern[]} patterns
+ * @property {string[]} [unmigrated] the changes since it was loaded from a database or saved as a migration
+ * @property {number} [version] of its next migration
+ * @property {string[]} [unapplied] the changes that its database lacks
+ * @property {string} [database] the URL from which it was loaded, or at which it was created
+ */
 
 const HEADING = "Access patterns";
 
@@ -26,11 +36,6 @@ function comment(text) {
   return `-- ${text.replace(/\s+/g, " ")}\n`;
 }
 
-/** A statement that ends in a comment gets its semicolon on the next line. @param {string} sql */
-function ended(sql) {
-  return /--[^\n]*$/.test(sql) ? `${sql}\n;\n` : `${sql};\n`;
-}
-
 /** @param {Model} model */
 export function writeScript({ name, description, statements, patterns }) {
   const head = comment(name) + (description ? comment(description) : "");
@@ -43,4 +48,9 @@ export function writeScript({ name, description, statements, patterns }) {
 /** @param {string} table @param {import("../common/values.js").Item} item */
 export function insertion(table, item) {
   return `INSERT INTO ${quotedName(table)} VALUE ${literal({ M: item })}`;
+}
+
+/** The name of a file without its ending. @param {string} title */
+export function stemOf(title) {
+  return title.replace(/[^\p{L}\p{N}]+/gu, "_").toLowerCase();
 }

@@ -1,18 +1,19 @@
 /** The view Model: designs tables in a draft, and takes them to files and to the database. */
-import { run } from "../common/api.js";
-import { tables } from "../common/catalog.js";
-import { button, counted, dialog, download, el, empty, entry, fileButton, fill, message, reason } from "../common/dom.js";
-import { addItem, editItem } from "../common/editing.js";
-import { quotedName } from "../common/values.js";
+import { button, counted, dialog, download, el, empty, entry, fileButton, fill, frame, message, reason } from "../common/dom.js";
+import { rightsOn } from "../common/rights.js";
 import { readAmazonModel, writeAmazonModel } from "./amazon-files.js";
-import { collections } from "./collections.js";
+import { applyChanges, createTables, loadFromDatabase, unappliedChanges } from "./database.js";
+import { withLocalIndex } from "./definitions.js";
 import { openDraft } from "./draft.js";
-import { addIndex, addTable, editTitle } from "./forms.js";
+import { changeWithSql, editTitle } from "./forms.js";
+import { saveMigration } from "./migration.js";
 import { patternList } from "./patterns.js";
-import { readScript, writeScript } from "./script-files.js";
+import { readScript, stemOf, writeScript } from "./script-files.js";
+import { tableCard } from "./table-card.js";
+import { addTable } from "./table-forms.js";
+import { cloudFormation, terraform } from "./templates.js";
 
 /** @typedef {import("./script-files.js").Model} Model */
-/** @typedef {Awaited<ReturnType<typeof openDraft>>} Draft */
 
 const SAMPLES = [
   "hierarchical-sort-keys",
@@ -46,116 +47,95 @@ async function modelOf(file) {
 
 /** @returns {import("../common/dom.js").View} */
 export function modelView() {
-  const content = el("section", "content");
+  const progress = el("div", "row");
   const notice = el("div", "stack");
+  const body = el("div", "stack");
   /** The chosen index of each table. @type {Map<string, string>} */
-  const paths = new Map();
+  const chosen = new Map();
   let model = untitled();
-  /** @type {Draft} */
+  /** @type {import("./draft.js").Draft} */
   let draft;
+  /** @type {import("./draft.js").DraftState} */
+  let state;
+  /** The view's work runs in order, because a draft has one connection. @type {Promise<unknown>} */
+  let queue = Promise.resolve();
+
+  const keep = () => localStorage.setItem("model", JSON.stringify(model));
+
+  /** @param {() => Promise<unknown>} work */
+  function inTurn(work) {
+    const own = queue.then(async () => {
+      body.inert = saving.disabled = true;
+      await work().finally(() => {
+        body.inert = false;
+        saving.disabled = !state?.tables.length;
+        fill(progress);
+      });
+    });
+    queue = own.catch(() => null);
+    return own;
+  }
 
   /** A model that does not load leaves the present one as it is. @param {Model} next */
-  async function open(next) {
-    const isUnsaved = draft && localStorage.getItem("model is changed");
-    if (
-      isUnsaved &&
-      !(await dialog("Replace the model?", [el("p", {}, `${model.name} has changes that are in no file.`)], ["Replace", () => null]))
-    ) {
-      return;
-    }
-    const opened = await openDraft(next);
-    if (draft) {
-      draft.close();
-      localStorage.removeItem("model is changed");
-    }
+  async function adopt(next) {
+    const opened = await openDraft(next, progress);
+    draft?.close();
     [model, draft] = [next, opened];
-    paths.clear();
-    await render();
+  }
+
+  /** @param {Model | false | undefined} next */
+  async function open(next) {
+    const ask = () =>
+      dialog("Replace the model?", [el("p", {}, `${model.name} has changes that are in no file.`)], ["Replace", () => null]);
+    if (next && (!localStorage.getItem("model is changed") || (await ask()))) {
+      await inTurn(async () => {
+        await adopt(next);
+        localStorage.removeItem("model is changed");
+        chosen.clear();
+        await render();
+      });
+    }
   }
 
   /** @param {() => unknown} change returns false if it was cancelled */
   const changing = (change) => async () => {
     if ((await change()) !== false) {
       localStorage.setItem("model is changed", "true");
-      await render();
+      await inTurn(render);
     }
   };
 
-  /** @param {string} title @param {string} sql */
-  const dropping = (title, sql) => changing(() => dialog(title, [el("pre", {}, sql)], ["Drop", () => run(sql, draft), "danger"]));
-
-  /** @param {import("./draft.js").DraftTable} table */
-  function tableCard(table) {
-    const card = el("div", "card");
-    const name = quotedName(table.name);
-    const lay = () => {
-      const position = Math.max(
-        0,
-        table.paths.findIndex((path) => path.name === paths.get(table.name)),
-      );
-      const index = table.paths[position].name;
-      const tabs = table.paths.map((path, i) =>
-        button(
-          path.name || "Table",
-          () => {
-            paths.set(table.name, path.name);
-            lay()[i].focus();
-          },
-          i === position ? "small primary" : "small",
-        ),
-      );
-      fill(
-        card,
-        el(
-          "div",
-          "row",
-          el("h2", {}, table.name),
-          tabs,
-          el("span", "faint spread", counted(table.collections[position].length, "item")),
-          button(
-            "Add item",
-            changing(() => addItem(table, draft)),
-          ),
-          button(
-            "Add index",
-            changing(() => addIndex(table.name, draft)),
-          ),
-          index
-            ? button("Drop index", dropping("Drop the index?", `DROP INDEX ${quotedName(index)} ON ${name}`))
-            : button("Drop table", dropping("Drop the table?", `DROP TABLE ${name} CASCADE`)),
-        ),
-        collections(table, position, (item) => changing(() => editItem(table, item, draft.session))()),
-      );
-      return tabs;
+  /** The button that takes the model or its changes to the database, if the user may do that. */
+  async function deployment() {
+    const { may, refusal } = await rightsOn();
+    const changes = unappliedChanges(model).length;
+    const deploy = async () => {
+      const outcome = await (changes ? applyChanges(model) : createTables(model, state));
+      keep();
+      await inTurn(render);
+      fill(notice, outcome && message("done", outcome));
     };
-    lay();
-    return card;
+    return may("CreateTable") || (changes && may("UpdateTable"))
+      ? button(changes ? `Apply ${counted(changes, "change")}` : "Create tables", deploy, "primary")
+      : el("span", "badge warning", refusal("create tables"));
   }
 
   async function render() {
-    const state = await draft.state();
+    state = await draft.state();
     model.statements = state.statements;
-    const newTable = (/** @type {string} */ className) =>
-      button(
-        "Add table",
-        changing(() => addTable(draft)),
-        className,
-      );
-    const stem = model.name.replace(/[^\p{L}\p{N}]+/gu, "_").toLowerCase();
-    const save = (/** @type {string} */ name, /** @type {string} */ text) => download(name, new Blob([text]));
-    const exports = [
-      button("Save as SQL", () => {
-        save(`${stem}.sql`, writeScript(model));
-        localStorage.removeItem("model is changed");
-      }),
-      button("Save for NoSQL Workbench", () => save(`${stem}.json`, writeAmazonModel(model, state.tables))),
-      button("Save as migration", () => save(`V1__${stem}.sql`, writeScript({ ...model, statements: state.definitions, patterns: [] }))),
-      button("Create tables", () => create(state), "primary"),
-    ];
-    const patterns = state.tables.length > 0 && (await patternList(model.patterns, draft, changing));
+    const { tables, others } = state;
+    const newTable = changing(() => addTable(draft, tables));
+    const addLocalIndex = (/** @type {string} */ table, /** @type {string} */ index) =>
+      inTurn(() => adopt(withLocalIndex(model, table, index)));
+    const cards = tables.map((table) => tableCard(table, { draft, tables, chosen, changing, addLocalIndex }));
+    const rest =
+      others.length > 0 && el("div", "card", el("h2", {}, "Types, sequences and views"), el("pre", "wrapped", others.join(";\n")));
+    const patterns = tables.length > 0 && (await patternList(model.patterns, draft, changing));
+    // A model can be designed while the database is away.
+    const last = patterns && (await deployment().catch((failure) => el("span", "error", reason(failure))));
     fill(notice);
     fill(
-      content,
+      body,
       el(
         "div",
         "row",
@@ -165,62 +145,58 @@ export function modelView() {
           changing(() => editTitle(model)),
           "small spread",
         ),
-        patterns && [newTable(""), ...exports],
+        el(
+          "span",
+          "row",
+          patterns && button("Add table", newTable),
+          button(
+            "Change with SQL",
+            changing(() => changeWithSql(draft)),
+          ),
+          last,
+        ),
       ),
       model.description !== "" && el("p", "faint", model.description),
       notice,
       patterns
-        ? el("div", "design", el("div", "stack", state.tables.map(tableCard)), patterns)
+        ? el("div", "design", el("div", "stack", cards, rest), patterns)
         : empty(
             "Design tables before they have data",
-            "Add a table, open a file, or start from a sample at the left. The database stays as it is.",
-            newTable("primary"),
+            "Add a table, load the tables of the database, open a file, or start from a sample. The database stays as it is.",
+            button("Add table", newTable, "primary"),
           ),
     );
-    localStorage.setItem("model", JSON.stringify(model));
+    keep();
   }
 
-  /** @param {Awaited<ReturnType<Draft["state"]>>} state */
-  async function create({ tables: wanted, definitions, statements: withItems }) {
-    const existing = (await tables()).find((row) => wanted.some((table) => table.name === row.table_name));
-    if (existing) {
-      throw new Error(`The database has a table ${existing.table_name} already. Nothing was created; drop or rename it first.`);
-    }
-    const runAll = async (/** @type {string[]} */ statements) => {
-      for (const [done, sql] of statements.entries()) {
-        await run(sql).catch((cause) => {
-          throw new Error(`${reason(cause)}\nThe ${counted(done, "statement")} before it took effect.`, { cause });
-        });
-      }
-    };
-    if (
-      await dialog(
-        "Create the tables in the database",
-        [el("pre", { tabIndex: 0 }, definitions.join(";\n"))],
-        ["Create with sample items", () => runAll(withItems)],
-        ["Create", () => runAll(definitions)],
-      )
-    ) {
-      fill(notice, message("done", `Created ${counted(wanted.length, "table")}.`));
-    }
-  }
-
+  const save = (/** @type {string} */ ending, /** @type {string} */ text) => download(stemOf(model.name) + ending, new Blob([text]));
+  const saving = el(
+    "fieldset",
+    { disabled: true },
+    button("Save as SQL", () => {
+      save(".sql", writeScript(model));
+      localStorage.removeItem("model is changed");
+    }),
+    button("Save as migration", () => saveMigration(model, state.definitions).then(keep)),
+    button("Save for NoSQL Workbench", () => save(".json", writeAmazonModel(model, state.tables))),
+    button("Save for CloudFormation", () => save(".template.json", cloudFormation(state.tables))),
+    button("Save for Terraform", () => save(".tf", terraform(state.tables))),
+  );
   const sample = async (/** @type {string} */ name) => open(readScript(await (await fetch(`samples/${name}.sql`)).text(), name));
   const side = el(
     "aside",
     {},
     el("h2", {}, "Model"),
     button("New model", () => open(untitled())),
+    button("Load from database", async () => open(await loadFromDatabase())),
     fileButton("Open file", ".sql,.json", async (file) => open(await modelOf(file))),
+    el("h2", {}, "Files"),
+    saving,
     el("h2", {}, "Samples"),
     SAMPLES.map((name) => entry(name[0].toUpperCase() + name.slice(1).replaceAll("-", " "), false, () => sample(name))),
   );
   return {
-    element: el("div", "view", side, content),
-    async show() {
-      if (!draft) {
-        await open(JSON.parse(localStorage.getItem("model") ?? "null") ?? model);
-      }
-    },
+    element: frame("Open and save", side, el("section", "content", progress, body)),
+    show: () => inTurn(async () => draft ?? adopt(JSON.parse(localStorage.getItem("model") ?? "null") ?? model).then(render)),
   };
 }

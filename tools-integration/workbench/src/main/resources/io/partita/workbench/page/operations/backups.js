@@ -2,13 +2,17 @@
 import { listing, run } from "../common/api.js";
 import { tables } from "../common/catalog.js";
 import { button, choice, dialog, el, field } from "../common/dom.js";
-import { grid } from "../common/grid.js";
+import { figure, grid } from "../common/grid.js";
+import { rightsOn } from "../common/rights.js";
 import { quotedName, quotedText } from "../common/values.js";
 
 async function backUp() {
   const table = choice(
     "",
-    (await tables()).map((row) => row.table_name),
+    (await tables())
+      .filter(({ kind }) => kind !== "VIEW")
+      .sort((a, b) => b.kind.localeCompare(a.kind))
+      .map(({ name }) => name),
   );
   return dialog("Back up a table", [field("Table", table)], ["Back up", () => run(`BACKUP TABLE ${quotedName(table.value)}`)]);
 }
@@ -32,21 +36,25 @@ function restore(backup) {
 
 /** @param {() => unknown} onChange */
 export async function backups(onChange) {
+  const { may, refusal } = await rightsOn();
+  const mayRestore = may("RestoreTableFromBackup") || may("RestoreTableToPointInTime");
   const rows = (await listing("SHOW BACKUPS")).map((row) => [
     row.table_name,
     row.name,
     row.kind,
     row.earliest === row.latest ? row.latest : `${row.earliest} to ${row.latest}`,
     row.status,
-    row.bytes,
-    button("Restore", async () => (await restore(row)) && onChange(), "small"),
+    figure(row.bytes),
+    mayRestore ? button("Restore", async () => (await restore(row)) && onChange(), "small") : null,
   ]);
   return [
     rows.length ? grid(["Table", "Name", "Kind", "Time", "Status", "Bytes", ""], rows) : el("p", "faint", "There are no backups yet."),
     el(
       "div",
       "row",
-      button("Back up a table", async () => (await backUp()) && onChange()),
+      may("CreateBackup")
+        ? button("Back up a table", async () => (await backUp()) && onChange())
+        : el("span", "badge warning", refusal("back up tables")),
     ),
   ];
 }

@@ -1,9 +1,15 @@
-/** A heat map: a row for each part of a group, time from left to right, and the colour for its share of the highest figure. */
+/** A heat map: a row for each part of a group, time from left to right, and the colour for its figure. */
 import { el } from "../common/dom.js";
 
 const SAMPLES = 60;
 const GROUPS = 6;
 const ROWS = 16;
+
+/** The strongest colour stands for at least the units that a partition can write in a second, so that an idle table looks cold. */
+const LOWEST_TOP = 1000;
+
+/** Any use at all can be told from none. */
+const FAINTEST = 0.08;
 
 /** @typedef {{group: string, part: string, figure: number}} Reading */
 
@@ -34,7 +40,7 @@ export class HeatMap {
     if (hottest.length === 0) {
       return null;
     }
-    const top = hottest[0].peak;
+    const top = Math.max(LOWEST_TOP, hottest[0].peak);
     const rows = hottest
       .sort((a, b) => a.group.localeCompare(b.group))
       .flatMap(({ group, parts }) => [
@@ -57,7 +63,7 @@ export class HeatMap {
     const cells = Array.from({ length: SAMPLES }, (_, i) => {
       const at = i - SAMPLES + figures.length;
       const cell = el("span", { title: at < 0 ? "" : `${this.#samples[at].time}: ${figures[at].toLocaleString("en")} ${unit}` });
-      cell.style.setProperty("--heat", String(Math.sqrt((figures[at] ?? 0) / top)));
+      cell.style.setProperty("--heat", String(figures[at] > 0 ? Math.max(FAINTEST, Math.sqrt(figures[at] / top)) : 0));
       return cell;
     });
     return [

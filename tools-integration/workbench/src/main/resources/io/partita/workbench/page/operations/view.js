@@ -1,7 +1,7 @@
 /** The view Operations. It asks again every few seconds while it shows; a section that fails leaves the others as they are. */
 import { listing } from "../common/api.js";
-import { el, entry, fill, message, reason } from "../common/dom.js";
-import { grid } from "../common/grid.js";
+import { el, entry, fill, frame, message, reason } from "../common/dom.js";
+import { figure, grid } from "../common/grid.js";
 import { backups } from "./backups.js";
 import { HeatMap } from "./heat.js";
 import { nodes } from "./nodes.js";
@@ -13,7 +13,8 @@ const HOT_KEYS = 10;
 const place = (row) => (row.index_name ? `${row.table_name}.${row.index_name}` : row.table_name);
 
 /** @param {Record<string, string>} row */
-const throttled = (row) => (Number(row.throttled) > 0 ? el("span", "badge error", row.throttled) : row.throttled);
+const throttled = (row) =>
+  Number(row.throttled) > 0 ? el("td", "number", el("span", "badge error", row.throttled)) : figure(row.throttled);
 
 async function capacity() {
   const use = (/** @type {Record<string, string>} */ row) => {
@@ -30,7 +31,7 @@ async function capacity() {
     row.direction,
     row.units || "on demand",
     use(row),
-    row.peak_per_second,
+    figure(row.peak_per_second),
     throttled(row),
   ]);
   return rows.length
@@ -55,7 +56,7 @@ async function hotKeys() {
   const rows = (await listing("SHOW HOT KEYS"))
     .sort((a, b) => Number(b.units) + Number(b.throttled) - Number(a.units) - Number(a.throttled))
     .slice(0, HOT_KEYS)
-    .map((row) => [place(row), row.direction, row.partition_key, row.units, throttled(row)]);
+    .map((row) => [place(row), row.direction, row.partition_key, figure(row.units), throttled(row)]);
   return rows.length
     ? [grid(["Table or index", "Direction", "Partition key", "Units, last one to two minutes", "Throttled"], rows)]
     : [el("p", "faint", "The partition keys that are used most appear here.")];
@@ -66,8 +67,8 @@ async function regions() {
     row.table_name,
     row.region,
     el("span", `badge ${row.state === "stalled" ? "error" : "done"}`, row.state),
-    row.lag_seconds,
-    row.conflicts,
+    figure(row.lag_seconds),
+    figure(row.conflicts),
     row.problem,
   ]);
   return [
@@ -116,9 +117,8 @@ export function operationsView() {
     el("h2", {}, "Sections"),
     sections.map((each) => entry(each.title, false, () => each.element.scrollIntoView())),
   );
-  const element = el(
-    "div",
-    "view",
+  const element = frame(
+    "Sections",
     side,
     el(
       "section",

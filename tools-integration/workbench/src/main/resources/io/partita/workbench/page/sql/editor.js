@@ -2,10 +2,22 @@
 import { listing } from "../common/api.js";
 import { tables } from "../common/catalog.js";
 import { el } from "../common/dom.js";
-import { statementsOf } from "../common/script.js";
+import { ended, statementsOf } from "../common/script.js";
 import { quotedName } from "../common/values.js";
 
 const POSITION = /^line (\d+), column (\d+)/;
+
+/** The browser's storage has a few megabytes for everything. */
+const LONGEST_KEPT = 500_000;
+
+/** The statement that another view has handed over. */
+let offered = "";
+
+/** Shows the view SQL, with a statement selected below the text that is there. @param {string} sql */
+export function openInEditor(sql) {
+  offered = sql;
+  location.hash = "#sql";
+}
 
 /** @param {() => void} onRun */
 export function editor(onRun) {
@@ -13,12 +25,28 @@ export function editor(onRun) {
   /** The columns by table; they are read when a statement first names the table. @type {Map<string, string[] | null>} */
   let names = new Map();
   const input = CodeMirror(element, {
+    value: sessionStorage.getItem("editor") ?? localStorage.getItem("editor") ?? "",
     mode: "text/x-sql",
     lineNumbers: true,
+    lineWrapping: true,
     screenReaderLabel: "SQL",
     // Tab leaves the editor, as it leaves any other field.
     extraKeys: { "Ctrl-Enter": onRun, "Cmd-Enter": onRun, "Ctrl-Space": () => void complete(), Tab: false, "Shift-Tab": false },
   });
+
+  // A reload keeps the text of its own tab, and a new tab begins with the last text of any.
+  input.on("changes", () => {
+    const text = input.getValue();
+    [sessionStorage, localStorage].forEach((storage) => storage.setItem("editor", text.length > LONGEST_KEPT ? "" : text));
+  });
+
+  /** @param {string} sql */
+  function append(sql) {
+    const before = input.getValue().trimEnd();
+    const head = before && (before.endsWith(";") ? `${before}\n\n` : `${ended(before)}\n`);
+    input.setValue(head + sql);
+    input.setSelection(input.posFromIndex(head.length), input.posFromIndex(head.length + sql.length));
+  }
 
   async function complete() {
     const used = [...names.keys()].filter((table) => input.getValue().toLowerCase().includes(table.toLowerCase()));
@@ -34,7 +62,7 @@ export function editor(onRun) {
   }
 
   async function learnNames() {
-    names = new Map((await tables()).map((row) => [row.table_name, null]));
+    names = new Map((await tables()).map((row) => [row.name, null]));
   }
 
   return {
@@ -42,6 +70,10 @@ export function editor(onRun) {
     learnNames,
     async show() {
       input.refresh();
+      if (offered) {
+        append(offered);
+        offered = "";
+      }
       input.focus();
       await learnNames();
     },

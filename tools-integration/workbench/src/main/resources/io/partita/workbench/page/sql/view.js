@@ -1,15 +1,15 @@
 /** The view SQL: an editor, its history, and the results of a script. */
-import { Cursor, cost, openSession, withProgress } from "../common/api.js";
-import { button, counted, el, empty, entry, fill, message, reason } from "../common/dom.js";
-import { grid } from "../common/grid.js";
+import { Cursor, openSession } from "../common/api.js";
+import { button, el, empty, entry, fill, frame, message, reason } from "../common/dom.js";
 import { explain, picture, verdict } from "../common/plan.js";
 import { editor } from "./editor.js";
+import { resultOf } from "./result.js";
 import { showCode } from "./snippets.js";
+import { transactionBar } from "./transaction.js";
 import { confirmWrite } from "./wide-writes.js";
 
 /** @typedef {import("../common/script.js").ScriptStatement} ScriptStatement */
 
-const PAGE = 200;
 const HISTORY = 50;
 const LONGEST_IN_HISTORY = 20_000;
 
@@ -28,8 +28,9 @@ export function sqlView() {
     { disabled: true },
   );
   const input = editor(() => runButton.click());
-  /** @type {Awaited<ReturnType<typeof openSession>> | undefined} */
-  let session;
+  let session = "";
+  const connected = async () => (session ||= (await openSession("sql")).session);
+  const transaction = transactionBar(connected, (messages) => fill(results, messages));
   /** Those of the results that show. @type {Cursor[]} */
   const cursors = [];
   let isStopped = false;
@@ -67,10 +68,10 @@ export function sqlView() {
       return;
     }
     keep([statements.map((statement) => statement.text).join(";\n"), ...history()]);
-    session ??= await openSession("sql");
+    await connected();
     cursors.splice(0).forEach((cursor) => cursor.close());
     fill(results);
-    [runButton.disabled, cancel.disabled, isStopped] = [true, false, false];
+    [runButton.disabled, transaction.element.disabled, cancel.disabled, isStopped] = [true, true, false, false];
     for (const statement of statements) {
       try {
         results.append(isStopped ? message("warning", "Cancelled; the remaining statements did not run.") : await work(statement));
@@ -82,54 +83,24 @@ export function sqlView() {
         break;
       }
     }
-    [runButton.disabled, cancel.disabled] = [false, true];
-    await input.learnNames().catch(() => null);
+    [runButton.disabled, transaction.element.disabled, cancel.disabled] = [false, false, true];
+    await Promise.allSettled([transaction.refresh(), input.learnNames()]);
   }
 
   /** @param {ScriptStatement} statement */
   async function execute({ text }) {
-    if (!(await confirmWrite(text, { ...session }))) {
+    if (!(await confirmWrite(text, { session }))) {
       isStopped = true;
       return message("warning", "The statement did not run.");
     }
     const own = new Cursor();
     cursors.push(own);
-    const begin = performance.now();
-    const page = await withProgress(progress, own.task, own.run(text, PAGE, session));
-    const element = el("div", "stack");
-    const time = `${Math.round(performance.now() - begin)} ms`;
-
-    function show() {
-      const outcome =
-        page.columns.length || page.count < 0
-          ? counted(page.rows.length, "row")
-          : page.count
-            ? `${counted(page.count, "row")} written`
-            : "OK";
-      const more = button(
-        "More rows",
-        async () => {
-          const next = await withProgress(progress, own.task, own.more(PAGE));
-          Object.assign(page, next, { rows: page.rows.concat(next.rows), warnings: page.warnings.concat(next.warnings) });
-          show();
-        },
-        "small",
-      );
-      fill(
-        element,
-        el("div", "row", el("strong", {}, outcome), el("span", "faint", `${cost(page)} · ${time}`), page.hasMore && more),
-        page.warnings.map((warning) => message("warning", warning)),
-        page.columns.length > 0 && grid(page.columns, page.rows),
-      );
-    }
-
-    show();
-    return element;
+    return resultOf(text, own, session, progress);
   }
 
   /** @param {ScriptStatement} statement */
   async function showPlan({ text }) {
-    const plan = await explain(text, session);
+    const plan = await explain(text, { session });
     return el("div", "stack", verdict(plan), el("div", "plan", picture(plan)));
   }
 
@@ -139,11 +110,12 @@ export function sqlView() {
     runButton,
     button("Plan", () => each(showPlan, 1)),
     cancel,
+    transaction.element,
     progress,
     el("span", "spread"),
     button("Copy as JDBC", () => showCode("jdbc", input.statements())),
     button("Copy as AWS CLI", () => showCode("aws", input.statements())),
   );
   showHistory();
-  return { element: el("div", "view", side, el("section", "content", input.element, actions, results)), show: input.show };
+  return { element: frame("History", side, el("section", "content", input.element, actions, results)), show: input.show };
 }

@@ -83,7 +83,7 @@ export async function confirmWrite(sql, options) {
     effect = `Its rows could not be counted: ${reason(failure)}`;
   }
   return dialog(
-    "This write names no key",
+    isWhole ? "This removes all rows of a table" : "This write can change many rows",
     [el("pre", {}, sql), el("div", "row", el("strong", {}, effect), plan && verdict(plan))],
     ["Run it", () => null, "danger"],
   );

@@ -1,8 +1,8 @@
-/** A form for the typed and nested attributes of an item. */
-import { button, choice, el, fill } from "./dom.js";
-import { literal, parts, typed } from "./values.js";
+/** Fields for attributes that no column declares, with their names, types and nested values. */
+import { button, choice, el, fill } from "../common/dom.js";
+import { parts, typed } from "../common/values.js";
 
-/** @typedef {import("./values.js").Value} Value */
+/** @typedef {import("../common/values.js").Value} Value */
 /** @typedef {{element: HTMLElement, read: () => any}} Part */
 
 /** @type {[string, string][]} */
@@ -20,36 +20,8 @@ const TYPES = [
 ];
 
 /** The first value of a type. @param {string} type */
-export function blank(type) {
+function blank(type) {
   return typed(type, type === "M" ? {} : /^(L|.S)$/.test(type) ? [] : type === "BOOL" ? false : type === "NULL" || "");
-}
-
-/** What a field of a new item holds until it is filled in: a boolean is neither true nor false. @param {string} type */
-export function unfilled(type) {
-  return type === "BOOL" ? typed(type, "") : blank(type);
-}
-
-/**
- * @param {import("./values.js").Item} item
- * @param {string[]} key the attributes that come first
- * @param {boolean} isKeyFixed
- * @returns {{element: HTMLElement, read: (keeps?: (name: string, value: Value) => boolean) => import("./values.js").Item}}
- */
-export function itemForm(item, key, isKeyFixed) {
-  const rank = (/** @type {string} */ name) => (key.includes(name) ? key.indexOf(name) : key.length);
-  const form = map(
-    Object.entries(item).sort(([a], [b]) => rank(a) - rank(b)),
-    isKeyFixed ? key : [],
-  );
-  return {
-    element: form.element,
-    read(keeps = () => true) {
-      const edited = Object.fromEntries(Object.entries(form.read()).filter(([name, value]) => keeps(name, value)));
-      // It refuses a malformed number or binary.
-      literal({ M: edited });
-      return edited;
-    },
-  };
 }
 
 /** Rows that can be added and removed. @param {Part[]} first @param {string} text of the button @param {() => Part} make @returns {Part} */
@@ -74,10 +46,10 @@ function rows(first, text, make) {
   return { element, read: () => all.filter((row) => row.element.parentNode).map((row) => row.read()) };
 }
 
-/** @param {[string, Value][]} entries @param {string[]} fixed @returns {Part} */
-function map(entries, fixed = []) {
+/** @param {[string, Value][]} entries @returns {Part} */
+export function attributeList(entries) {
   const list = rows(
-    entries.map(([name, value]) => member(name, value, fixed.includes(name))),
+    entries.map(([name, value]) => member(name, value)),
     "Add attribute",
     () => member("", blank("S")),
   );
@@ -95,23 +67,20 @@ function map(entries, fixed = []) {
 }
 
 /** A browser changes line breaks in a field, so text that was not edited is taken as it was. @param {string} name @param {string} text @returns {Part} */
-function textField(name, text, readOnly = false) {
-  const element = el("textarea", { ariaLabel: name, value: text, rows: 1, spellcheck: false, readOnly });
+function textField(name, text) {
+  const element = el("textarea", { ariaLabel: name, value: text, rows: 1, spellcheck: false, className: "value" });
   const shown = element.value;
   return { element, read: () => (element.value === shown ? text : element.value) };
 }
 
 /** @param {string | null} name null in a list @param {Value} value @returns {Part} */
-function member(name, value, isFixed = false) {
+function member(name, value) {
   const label = name || "new";
-  const nameField = textField(`Name of ${label}`, name ?? "", isFixed);
-  const type = Object.assign(choice(`Type of ${label}`, TYPES), { value: parts(value)[0], disabled: isFixed });
+  const nameField = textField(`Name of ${label}`, name ?? "");
+  const type = Object.assign(choice(`Type of ${label}`, TYPES), { value: parts(value)[0] });
   const element = el("div", "attribute");
-  const remove = Object.assign(
-    button("Remove", () => element.remove(), "small"),
-    { disabled: isFixed },
-  );
-  let content = contentOf(label, value, isFixed);
+  const remove = button("Remove", () => element.remove(), "small");
+  let content = contentOf(label, value);
   const lay = () => {
     const isNested = content.element.classList.contains("attributes");
     fill(
@@ -127,7 +96,7 @@ function member(name, value, isFixed = false) {
   const kind = () => type.value.replace(/^[SNB]$/, "text");
   const earlier = new Map([[kind(), content]]);
   type.onchange = () => {
-    content = earlier.get(kind()) ?? contentOf(label, blank(type.value), false);
+    content = earlier.get(kind()) ?? contentOf(label, blank(type.value));
     earlier.set(kind(), content);
     lay();
     type.focus();
@@ -137,11 +106,11 @@ function member(name, value, isFixed = false) {
   return { element, read: () => (name === null ? read() : [nameField.read(), read()]) };
 }
 
-/** @param {string} label @param {Value} value @param {boolean} isFixed @returns {Part} */
-function contentOf(label, value, isFixed) {
+/** @param {string} label @param {Value} value @returns {Part} */
+function contentOf(label, value) {
   const [type, content] = parts(value);
   if (type === "M") {
-    return map(Object.entries(content));
+    return attributeList(Object.entries(content));
   } else if (type === "L") {
     return rows(
       content.map((/** @type {Value} */ each) => member(null, each)),
@@ -151,11 +120,10 @@ function contentOf(label, value, isFixed) {
   } else if (Array.isArray(content)) {
     return rows(content.map(setElement), "Add element", () => setElement(""));
   } else if (type === "BOOL") {
-    const options = [...(content === "" ? [""] : []), "true", "false"];
-    const element = Object.assign(choice(`Value of ${label}`, options), { value: String(content), disabled: isFixed });
-    return { element, read: () => (element.value === "" ? "" : element.value === "true") };
+    const element = Object.assign(choice(`Value of ${label}`, ["true", "false"]), { value: String(content) });
+    return { element, read: () => element.value === "true" };
   }
-  return type === "NULL" ? { element: el("span"), read: () => true } : textField(`Value of ${label}`, content, isFixed);
+  return type === "NULL" ? { element: el("span"), read: () => true } : textField(`Value of ${label}`, content);
 }
 
 /** @param {string} text @returns {Part} */
