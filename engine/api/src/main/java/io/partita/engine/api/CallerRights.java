@@ -22,10 +22,10 @@ public record CallerRights(String user, Set<String> denied) {
     }
 
     /**
- * Reads what {@link #encode} has made.
- *
- * @throws IllegalArgumentException for any other document
- */
+     * Reads what {@link #encode} has made.
+     *
+     * @throws IllegalArgumentException for any other document
+     */
     public static CallerRights decode(StoredMap document) {
         return new CallerRights(
                 document.text("user"), document.document("denied").entries().keySet());
