@@ -98,6 +98,13 @@ final class ClientConnection implements WatchedSession {
 
     private void sayWhy(@Nullable Throwable cause) {
         if ((reasonToEnd == null ? cause : reasonToEnd) instanceof SQLException reason) {
+            if (WireError.WRONG_PASSWORD.state().equals(reason.getSQLState())) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "A client at {0} gave a wrong user or password ({1})",
+                        socket.peer().getAddress().getHostAddress(),
+                        reason.getSQLState());
+            }
             try {
                 ErrorResponse.fatal(reason).send(socket.out());
                 socket.out().flush();

@@ -32,6 +32,7 @@ final class Portal {
     private boolean isStarted;
     private boolean isFinished;
     private boolean isReading;
+    private boolean wasSuspended;
     private Lifetime lifetime = Lifetime.TRANSACTION;
 
     private enum Lifetime {
@@ -177,6 +178,7 @@ final class Portal {
             session.objects().closePortal(name);
             throw failure;
         }
+        cursor.wasSuspended = true;
         cursor.tag = new CommandTag("SELECT", true);
         cursor.lifetime = isHeld ? Lifetime.HELD_AFTER_COMMIT : Lifetime.TRANSACTION;
     }
@@ -196,6 +198,10 @@ final class Portal {
     long fetch(long most, @Nullable FormatCodes wanted) throws SQLException {
         session.connection().requireNotAborted();
         PortalRows open = openRows();
+        if (isReading && wasSuspended) {
+            session.settings().costs().requireAllowance();
+        }
+        wasSuspended = true;
         if (wanted != null) {
             wanted.requireFor(open.fields().size());
         }

@@ -9,6 +9,9 @@ import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.value.ResultField;
 import io.partita.pgwire.value.WireType;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.ValueForm;
 import java.sql.SQLException;
 import java.util.List;
@@ -100,7 +103,7 @@ final class SessionCommands {
         return name;
     }
 
-    private static @Nullable SessionCommand set(String text, ClientSession session) {
+    private static @Nullable SessionCommand set(String text, ClientSession session) throws SQLException {
         ClientSettings settings = session.settings();
         Matcher modes = CHARACTERISTICS.matcher(text);
         if (modes.matches()) {
@@ -127,6 +130,7 @@ final class SessionCommands {
         String value = set.group("value").equalsIgnoreCase("DEFAULT") ? null : unquoted(set.group("value"));
         boolean isLocal = set.group("local") != null;
         if (!ClientSettings.keeps(name) && (value != null || !settings.wasSetAtStart(name))) {
+            requireKnown(name, text, session);
             return null;
         }
         return SessionCommand.of(() -> {
@@ -136,6 +140,19 @@ final class SessionCommands {
             }
             settings.set(name, value, isLocal);
         });
+    }
+
+    /** The parser reports an unknown setting as a syntax error. */
+    private static void requireKnown(String name, String text, ClientSession session) throws SQLException {
+        try {
+            session.prepare(text);
+        } catch (QueryException refused) {
+            if (refused.code() == QueryErrorCode.SYNTAX
+                    && PostgresqlSettings.of(null).stream()
+                            .noneMatch(known -> known.name().equalsIgnoreCase(name))) {
+                throw WireError.NO_SETTING.of("there is no setting " + name + "; SHOW ALL lists them");
+            }
+        }
     }
 
     private static @Nullable SessionCommand reset(String name, ClientSettings settings) {

@@ -14,7 +14,6 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
@@ -23,13 +22,19 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of a statement. Each has the type that the client declares, or else the one that its place expects. */
 final class StatementParameters {
+    private static final Pattern QUANTIFIED = Pattern.compile("(?i)(?:ANY|SOME|ALL)\\s*+\\(\\s*+\\$(\\d{1,5})");
+
     private final List<ParameterDescription> uses;
+    private final Set<Integer> quantified = new HashSet<>();
     private final List<WireType> types = new ArrayList<>();
     private final BitSet declared = new BitSet();
     private final Map<Integer, Integer> foreignOids = new HashMap<>();
@@ -37,14 +42,17 @@ final class StatementParameters {
 
     StatementParameters(@Nullable PreparedQuery query, List<Integer> oids, DescribedTypes described) {
         this.uses = query == null ? List.of() : query.parameters();
+        if (uses.stream().anyMatch(ParameterDescription::spreads)) {
+            QUANTIFIED
+                    .matcher(query.source().text())
+                    .results()
+                    .forEach(found -> quantified.add(Integer.valueOf(found.group(1))));
+        }
         for (int i = 0; i < Math.max(uses.size(), oids.size()); i++) {
             int oid = i < oids.size() ? oids.get(i) : 0;
             WireType given = WireType.of(oid);
             declared.set(i, given != null);
-            types.add(
-                    given != null
-                            ? given
-                            : i < uses.size() ? expected(query.lastPlan(), uses.get(i), described) : WireType.TEXT);
+            types.add(given != null ? given : i < uses.size() ? expected(query, i, described) : WireType.TEXT);
             if (given != null && i < uses.size() && !given.isArray()) {
                 tellPlanner(i, given.sqlType());
             } else if (given == null && oid != 0 && oid != WireType.UNKNOWN_OID) {
@@ -53,8 +61,11 @@ final class StatementParameters {
         }
     }
 
-    private static WireType expected(Plan plan, ParameterDescription use, DescribedTypes described) {
-        return WireType.named(described.of(plan, use).name());
+    /** The planner gives the type of the elements for both {@code IN ($1)} and {@code = ANY ($1)}. */
+    private WireType expected(PreparedQuery query, int index, DescribedTypes described) {
+        WireType type =
+                WireType.named(described.of(query.lastPlan(), uses.get(index)).name());
+        return uses.get(index).spreads() && quantified.contains(index + 1) ? type.array() : type;
     }
 
     /** A value does not show that it is a time, or that it may have a fraction. */

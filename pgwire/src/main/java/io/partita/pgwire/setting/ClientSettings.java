@@ -107,9 +107,17 @@ public final class ClientSettings {
         values.put(PostgresqlSettings.BACKEND, String.valueOf(process));
         connection.show(values);
         for (Map.Entry<String, String> setting : settings.entrySet()) {
-            atStart.put(canonical(setting.getKey()), setting.getValue());
-            set(setting.getKey(), setting.getValue(), false);
+            String name = canonical(setting.getKey());
+            atStart.put(name, name.equals("timezone") ? withOtherSign(setting.getValue()) : setting.getValue());
+            set(name, null, false);
         }
+    }
+
+    /** Drivers write {@code GMT-02:00} as POSIX does, for the zone that Java calls {@code GMT+02:00}. */
+    private static String withOtherSign(String zone) {
+        return zone.matches("(GMT|UTC)[+-][\\d:]+")
+                ? zone.substring(0, 3) + (zone.charAt(3) == '+' ? '-' : '+') + zone.substring(4)
+                : zone;
     }
 
     public CostRules costs() {
@@ -264,7 +272,7 @@ public final class ClientSettings {
         }
         reportedZone = zone;
         for (PostgresqlSettings.Setting setting : PostgresqlSettings.in(zone)) {
-            String value = values.getOrDefault(setting.name(), setting.value());
+            String value = values.getOrDefault(setting.name(), withOtherSign(setting.value()));
             if (REPORTED.contains(setting.name()) && !value.equals(reported.put(setting.name(), value))) {
                 out.begin(ServerMessage.PARAMETER_STATUS)
                         .text(setting.name())

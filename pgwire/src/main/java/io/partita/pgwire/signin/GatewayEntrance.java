@@ -1,9 +1,14 @@
 package io.partita.pgwire.signin;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.DirectConnection;
+import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
@@ -11,7 +16,6 @@ import io.partita.session.service.Sessions;
 import io.partita.session.service.SessionsProvider;
 import io.partita.session.service.WatchedSession;
 import java.sql.SQLException;
-import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -94,12 +98,24 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
         if (!key.matches()) {
             throw Passwords.wrong();
         }
+        Properties withKey =
+                with(key.group("id"), key.group("secret"), Objects.requireNonNullElse(key.group("token"), ""));
+        StoreTarget target = ConnectionUrl.parse(url, withKey).target();
+        try (StoreLease shared = SharedStores.OF_THIS_JVM.lease(target)) {
+            requireStillValid(shared, target);
+            return DirectConnection.to(url, withKey);
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.ACCESS_DENIED ? Passwords.wrong() : SqlErrors.of(failure);
+        }
+    }
+
+    /** An earlier session may have opened the store before the key was revoked. */
+    private static void requireStillValid(StoreLease shared, StoreTarget target) {
         try {
-            return DirectConnection.to(
-                    url,
-                    with(key.group("id"), key.group("secret"), Objects.requireNonNullElse(key.group("token"), "")));
-        } catch (SQLInvalidAuthorizationSpecException refused) {
-            throw Passwords.wrong();
+            shared.items().listTables();
+        } catch (StoreException refused) {
+            // Opening a store tells a wrong key from one that only may not list tables.
+            new SharedStores().lease(target).close();
         }
     }
 

@@ -44,7 +44,7 @@ final class ShapeScanner {
             } else if (c == '$' || ((c == 'E' || c == 'e') && next() == '\'')) {
                 // In dollar quotes and after a backslash, a quote does not end a text.
                 return null;
-            } else if (isDigit(c)) {
+            } else if (isDigit(c) || (c == '-' && isDigit(next()) && followsSign())) {
                 number();
             } else if (isNameStart(c)) {
                 name();
@@ -98,8 +98,17 @@ final class ShapeScanner {
         return true;
     }
 
+    /** Whether a minus here has no left operand, so that the parser takes it for part of a number. */
+    private boolean followsSign() {
+        int before = at - 1;
+        while (before > 0 && Character.isWhitespace(text.charAt(before))) {
+            before--;
+        }
+        return before >= 0 && "([,:=<>+-".indexOf(text.charAt(before)) >= 0;
+    }
+
     private void number() {
-        int end = at;
+        int end = at + 1;
         while (end < text.length() && (isDigit(text.charAt(end)) || text.charAt(end) == '.')) {
             end++;
         }
@@ -110,7 +119,7 @@ final class ShapeScanner {
             return;
         }
         literals.add(new StatementShape.Literal(at, text.substring(at, end), value));
-        shape.append(MARK_OF_NUMBER);
+        shape.append(text.charAt(at) == '-' ? "-" : "").append(MARK_OF_NUMBER);
         at = end;
     }
 

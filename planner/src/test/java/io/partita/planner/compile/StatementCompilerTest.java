@@ -61,6 +61,30 @@ class StatementCompilerTest {
         assertThat(PlanText.of(bob)).contains("KeyQuery orders 'o'bob', > ?1").contains("IN(total, 7, 8)");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE accounts SET balance = balance + # WHERE id = #",
+                "UPDATE accounts SET balance = balance - # WHERE id = 1",
+                "SELECT balance FROM accounts WHERE id = #",
+                "INSERT INTO accounts (id, balance, seen) VALUES (#, #, CURRENT_TIMESTAMP)"
+            })
+    void theStatementsOfPgbenchShareTheirPlans(String text) {
+        SessionOptions options = SessionOptions.DEFAULT.withDialect(SessionOptions.Dialect.POSTGRESQL);
+        Plan table = compiler.compile(
+                        "CREATE TABLE accounts (id INT PRIMARY KEY, balance INT, seen TIMESTAMP)", options)
+                .plan();
+        store.createTable(((Plan.CreatingTable) table).definition());
+        catalog.invalidateAll();
+        for (int sign : new int[] {1, -1}) {
+            Plan first =
+                    compiler.compile(text.replace("#", "" + 7 * sign), options).plan();
+            CompiledStatement second = compiler.compile(text.replace("#", "" + 4_321 * sign), options);
+            assertThat(second.plan()).isSameAs(first);
+            assertThat(second.literals()).contains(AttributeValue.of(4_321L * sign));
+        }
+    }
+
     @Test
     void writesShareTheirPlansToo() {
         assertThat(plan("INSERT INTO orders VALUE {'customer': 'ann', 'day': '1', 'm': {'k': [1, 'a']}}"))
@@ -102,7 +126,7 @@ class StatementCompilerTest {
                 "SELECT m[#] FROM orders WHERE customer = 'ann'",
                 "SELECT day FROM orders WHERE customer = 'ann' ORDER BY total + #",
                 "SELECT day FROM orders WHERE customer = 'ann' AND day LIKE '#%'",
-                "SELECT day FROM orders WHERE customer = 'ann' AND total = -#",
+                "SELECT day FROM orders WHERE customer = 'ann' AND total = - #",
                 "SELECT day FROM orders WHERE customer = 'ann' AND total = 0.0# AND LOWER('#') = note",
                 "SELECT /*+ SEGMENTS(#) */ day FROM orders",
                 "SELECT \"#\" FROM orders WHERE customer = 'ann' -- '#",

@@ -40,8 +40,9 @@ class ClusterDemoTest {
 
     @Test
     void goesOnWhenANodeIsKilledAndLeavesNothingBehind() throws Exception {
-        int port = FreePorts.consecutive(20);
-        Process demo = new ProcessBuilder(ProcessTest.command("cluster", "demo", "--port", String.valueOf(port)))
+        int port = FreePorts.consecutive(23);
+        Process demo = new ProcessBuilder(ProcessTest.command(
+                        "cluster", "demo", "--port", String.valueOf(port), "--pg-port=" + (port + 20)))
                 .redirectErrorStream(true)
                 .start();
         try {
@@ -50,6 +51,12 @@ class ClusterDemoTest {
                     .as("the ports between nodes")
                     .hasSize(3)
                     .allMatch(first -> Integer.parseInt(first) >= port + 3);
+            try (Connection client = PostgresqlPortTest.connect(port + 21)) {
+                client.createStatement().execute("CREATE TABLE visits (id INT PRIMARY KEY)");
+                client.createStatement().execute("INSERT INTO visits VALUES (1); INSERT INTO visits VALUES (2)");
+                assertThat(client.createStatement().executeUpdate("DELETE FROM visits"))
+                        .isEqualTo(2);
+            }
             useAndKill();
             String second = "--at=127.0.0.1:"
                     + Files.readAllLines(data.resolve("PORTS")).get(1);

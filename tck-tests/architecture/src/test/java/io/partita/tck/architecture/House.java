@@ -65,10 +65,12 @@ record House(String root) {
                 case PLANNER -> Set.of(PARSER, API);
                 case SESSIONS -> Set.of(PLANNER, PARSER, API);
                 case DRIVER -> Set.of(SESSIONS, PLANNER, CACHE, API);
-                case PGWIRE, WORKBENCH -> Set.of(DRIVER, API);
+                case PGWIRE -> Set.of(DRIVER, SESSIONS, PLANNER, PARSER, API);
+                case WORKBENCH -> Set.of(DRIVER, API);
                 case SHELL ->
                     Set.of(
                             DRIVER,
+                            PGWIRE,
                             WORKBENCH,
                             SERVER,
                             CLUSTER,

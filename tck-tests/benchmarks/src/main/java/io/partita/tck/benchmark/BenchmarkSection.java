@@ -25,6 +25,7 @@ enum BenchmarkSection {
     SERVED,
     YCSB,
     APPLICATION,
+    PGBENCH,
     CLUSTER,
     READS,
     LOOKUPS,
@@ -84,6 +85,7 @@ enum BenchmarkSection {
             case YCSB -> ServerComparison.run(settings, report, directory.resolve("ycsb"), new Ycsb(settings.rows()));
             case APPLICATION ->
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
+            case PGBENCH -> new PgbenchRates(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
             case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));

@@ -1,0 +1,13 @@
+package io.partita.pgwire;
+
+import io.partita.pgwire.signin.Entrance;
+import java.sql.SQLException;
+import java.util.Map;
+
+/** The same through a gateway, with a table prefix. */
+class PgjdbcAtGatewayTest extends PgjdbcAtServerTest {
+    @Override
+    Entrance entrance() throws SQLException {
+        return ports.gateway(Map.of("tablePrefix", "bi."), false);
+    }
+}
