@@ -19,6 +19,8 @@
     <excluded.dynalite>dynalite</excluded.dynalite>
     <excluded.cluster>cluster</excluded.cluster>
     <excluded.postgresql>postgresql</excluded.postgresql>
+    <excluded.psql>psql</excluded.psql>
+    <excluded.clients>clients</excluded.clients>
     <golden.turns>true</golden.turns>
   </properties>
 
@@ -90,7 +92,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excluded.dynalite},${excluded.cluster},${excluded.postgresql}</excludedGroups>
+          <excludedGroups>${excluded.dynalite},${excluded.cluster},${excluded.postgresql},${excluded.psql},${excluded.clients}</excludedGroups>
           <systemPropertyVariables>
             <!-- Recorded plans must not change because a slow run learns the sizes of its tables half-way. -->
             <partita.refreshMillis>86400000</partita.refreshMillis>
@@ -126,6 +128,14 @@
       <id>postgresql</id>
       <properties>
         <excluded.postgresql>none</excluded.postgresql>
+        <excluded.psql>none</excluded.psql>
+      </properties>
+    </profile>
+    <profile>
+      <id>clients</id>
+      <properties>
+        <excluded.psql>none</excluded.psql>
+        <excluded.clients>none</excluded.clients>
       </properties>
     </profile>
   </profiles>

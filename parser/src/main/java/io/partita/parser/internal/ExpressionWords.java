@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import java.util.stream.IntStream;
 import java.util.BitSet;
 import java.util.Set;
 
@@ -28,7 +29,7 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
             "JSONB");
 
     /** Text is compared by its bytes anyway. */
-    private static final Set<String> BYTE_ORDERS = Set.of("\"C\"", "\"POSIX\"", "\"DEFAULT\"", "UCS_BASIC");
+    private static final Set<String> BYTE_ORDERS = Set.of("\"C\"", "\"POSIX\"", "\"DEFAULT\"", "DEFAULT", "UCS_BASIC");
 
     /** @param isDefinition whether COLLATE is a clause of a column or an index here */
     void resolve(int at, boolean isDefinition) {
@@ -61,7 +62,9 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
             dropped.set(at + 1);
         } else if (before == PartitaLexer.RPAREN && next == PartitaLexer.LPAREN && word(at).equals("OVERLAPS")) {
             tokens.setType(at, PartitaLexer.OVERLAPS);
-        } else if (next == PartitaLexer.EQUAL
+        } else if (next == PartitaLexer.LPAREN && tokens.type(at + 3) == PartitaLexer.DOT && word(at).equals("OPERATOR") && word(at + 2).equals("PG_CATALOG")) {
+unwrapOperator(at);
+} else if (next == PartitaLexer.EQUAL
                 && tokens.type(at + 2) == PartitaLexer.GREATER
                 && (before == PartitaLexer.COMMA
                         || (before == PartitaLexer.LPAREN && tokens.type(at - 2) == PartitaLexer.IDENTIFIER))) {
@@ -70,7 +73,13 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
         }
     }
 
-    private boolean isRenamed(int at) {
+    /** Leaves only the signs of {@code OPERATOR(pg_catalog.~)}, which are up to three tokens. */
+private void unwrapOperator(int at) {
+int signs = at + 4;
+IntStream.rangeClosed(signs + 1, signs + 3).filter(close -> tokens.type(close) == PartitaLexer.RPAREN).findFirst().ifPresent(close -> { dropped.set(at, signs); dropped.set(close); });
+}
+
+private boolean isRenamed(int at) {
         return tokens.type(at - 1) == PartitaLexer.RENAME || tokens.type(at - 2) == PartitaLexer.RENAME;
     }
 

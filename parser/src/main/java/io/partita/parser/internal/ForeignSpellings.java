@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import java.util.stream.IntStream;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -64,7 +65,12 @@ final class ForeignSpellings {
         return new ForeignSpellings(tokens).reduce();
     }
 
-    /** PostgreSQL has no such value. The test IS MISSING stays. */
+    /** Whether a statement stores its expressions in a schema record. */
+static boolean storesExpressions(TokenList tokens) {
+return DEFINING.contains(tokens.type(0)) && IntStream.range(0, tokens.size()).noneMatch(at -> tokens.type(at) == PartitaLexer.SELECT);
+}
+
+/** PostgreSQL has no such value. The test IS MISSING stays. */
     static void readMissingAsName(TokenList tokens) {
         for (int at = 0; at < tokens.size(); at++) {
             if (tokens.type(at) == PartitaLexer.MISSING
@@ -137,9 +143,10 @@ final class ForeignSpellings {
     /** Elsewhere {@code public.a} is a path into an attribute. No path ends in a call. */
     private void dropSchema(int dot, boolean isCertain) {
         boolean isCall = tokens.type(dot + 2) == PartitaLexer.LPAREN;
-        if ((isCertain || isCall)
-                && tokens.type(dot - 2) != PartitaLexer.DOT
-                && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog"))) {
+        boolean isOfColumn = tokens.type(dot + 2) == PartitaLexer.DOT || tokens.type(dot + 2) == PartitaLexer.DOT_STAR;
+boolean isSchema = ((isCertain || isCall) && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog")))
+|| ((isCall || isOfColumn) && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
+if (isSchema && tokens.type(dot - 2) != PartitaLexer.DOT) {
             dropped.set(dot - 1, dot + 1);
         }
     }

@@ -21,8 +21,12 @@ final class NameBuilder {
 
     private final Source source;
     private final boolean foldsNames;
+private final boolean hasRegclass;
 
-    NameBuilder(Source source, boolean foldsNames) {
+    NameBuilder(Source source, boolean foldsNames) { this(source, foldsNames, false); }
+
+/** @param hasRegclass whether REGCLASS is a type of its own, and not text */
+NameBuilder(Source source, boolean foldsNames, boolean hasRegclass) { this.hasRegclass = hasRegclass;
         this.source = source;
         this.foldsNames = foldsNames;
     }
@@ -137,7 +141,8 @@ final class NameBuilder {
                 }
             }
         }
-        TypeName type = ForeignTypes.reduce(new TypeName(words.toString(), arguments, source.position(context)));
+        TypeName written = new TypeName(words.toString(), arguments, source.position(context));
+TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
         return context.ARRAY_BRACKETS() == null ? type : type.array();
     }
 

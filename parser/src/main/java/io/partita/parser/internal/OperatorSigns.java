@@ -127,7 +127,7 @@ final class OperatorSigns {
             last = FUNCTIONS.containsKey(signs) ? end : last;
         }
         if (last < 0
-                || !(ExpectationNames.beginsExpression(tokens.type(last + 1))
+                || !(ExpectationNames.beginsExpression(tokens.type(dropped.nextClearBit(last + 1)))
                         || word(last + 1).equals("~"))
                 || (last == at && !isOperatorAlone(at))) {
             return;

@@ -54,7 +54,8 @@ final class BinaryValues {
             case TIME -> fixed.putLong(StoredTimeText.parse(text).getLong(ChronoField.MICRO_OF_DAY));
             case TIMESTAMP, TIMESTAMPTZ -> fixed.putLong(micros(StoredTimeText.parse(text)));
             case INTERVAL -> interval(Interval.of(AttributeValue.of(text)), fixed);
-            case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
+            case INT2VECTOR -> vector(text.split(" ", -1));
+case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
             default -> ByteBuffer.wrap(text.getBytes(UTF_8));
         };
         return bytes.array();
@@ -87,7 +88,14 @@ final class BinaryValues {
         return text;
     }
 
-    private static long micros(Temporal time) {
+    /** An array of one dimension, without NULL, whose subscripts begin at 0. */
+private static ByteBuffer vector(String[] numbers) {
+ByteBuffer bytes = ByteBuffer.allocate(5 * Integer.BYTES + numbers.length * (Integer.BYTES + Short.BYTES)).putInt(1).putInt(0).putInt(PostgresqlType.INT2.oid()).putInt(numbers.length).putInt(0);
+for (String number : numbers) { bytes.putInt(Short.BYTES).putShort(Short.parseShort(number)); }
+return bytes;
+}
+
+private static long micros(Temporal time) {
         return ChronoUnit.MICROS.between(
                 EPOCH,
                 time instanceof OffsetDateTime moment

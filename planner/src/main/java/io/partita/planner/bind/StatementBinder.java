@@ -1,5 +1,6 @@
 package io.partita.planner.bind;
 
+import io.partita.planner.bind.query.CatalogResults;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Expression;
@@ -79,7 +80,7 @@ public final class StatementBinder {
         if (write != null) {
             return write;
         } else if (statement instanceof Statement.QueryStatement query) {
-            BoundStatement rows = new QueryBinder(binding).bind(query.query());
+            BoundStatement rows = CatalogResults.bind(query.query(), binding);
             return binding.sideEffects().contains(SideEffect.MOVES_SEQUENCE)
                     ? new BoundStatement.Inserting(rows, plan -> new Plan.TakingNumber((Plan.Reading) plan))
                     : rows;

@@ -1,5 +1,7 @@
 package io.partita.planner.bind;
 
+import io.partita.planner.model.session.Meaning;
+import java.util.Optional;
 import io.partita.engine.api.CallLimit;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
@@ -231,7 +233,12 @@ public final class ViewDefinitionBinder {
         }
         return bound.columns().stream()
                 .map(column ->
-                        new Column(column.label(), column.type(), column.type().sqlName(), Column.Origin.VIEW))
+                        view.dialect().has(Meaning.POSTGRESQL_METADATA) ? asDeclared(column, catalog) : new Column(column.label(), column.type(), column.type().sqlName(), Column.Origin.VIEW))
                 .toList();
     }
+
+private static Column asDeclared(ColumnDescription column, SqlCatalog catalog) {
+return Optional.ofNullable(column.attribute() == null ? null : column.table()).flatMap(table -> catalog.table(table).column(column.attribute()))
+.filter(declared -> declared.type() == column.type()).map(declared -> declared.inView(column.label())).orElseGet(() -> Column.ofView(column));
+}
 }

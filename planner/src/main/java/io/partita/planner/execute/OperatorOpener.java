@@ -1,5 +1,6 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.model.expression.Arguments;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.changes.ChangeTuples;
 import io.partita.planner.execute.explain.StepRows;
@@ -149,7 +150,8 @@ final class OperatorOpener {
             context.execution().beforeEffect();
             return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Catalog view) {
-            return CatalogTuples.open(view, catalog, context.arguments());
+            Arguments arguments = context.arguments();
+return new ListedTuples(view.view().rows(catalog, arguments, view.table() == null ? null : view.table().evaluate(Row.EMPTY, arguments)));
         } else if (node instanceof RowNode.StageRows stage) {
             return new UnpackedRows(
                     context.arguments().stages().get(stage.number()).iterator());

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import java.util.Objects;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
@@ -185,7 +186,8 @@ public final class ComparedOperands {
         }
         return switch (other.type()) {
             case JSON -> expressions.documents().reading(JsonCoercion.VALUE).of(scalar);
-            case NUMBER, INTEGER, BIGINT, DOUBLE -> converted(Coercion.NUMBER, side, other);
+            case BIGINT -> Objects.requireNonNullElseGet(expressions.ofCatalog().beside(scalar, other.scalar()), () -> converted(Coercion.NUMBER, side, other));
+case NUMBER, INTEGER, DOUBLE -> converted(Coercion.NUMBER, side, other);
             case BOOLEAN -> converted(Coercion.BOOLEAN, side, other);
             // A key refuses a parameter of another type by itself.
             case STRING ->

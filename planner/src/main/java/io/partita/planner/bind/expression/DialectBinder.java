@@ -1,5 +1,7 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.planner.model.system.CatalogFunction;
+import io.partita.planner.model.type.CatalogForm;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -80,6 +82,8 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** Prepares a scalar for its conversion to text. */
     public Scalar text(Scalar value) {
+CatalogForm ofCatalog = new ScalarTypes(scope).forms().of(value).catalog();
+if (ofCatalog != null) { return CatalogFunction.text(value, ofCatalog, binding.catalog()); }
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
             return value;
         }

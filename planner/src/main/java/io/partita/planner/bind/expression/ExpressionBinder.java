@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import java.util.Objects;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
@@ -105,7 +106,9 @@ public final class ExpressionBinder {
         return new DocumentOperands(this);
     }
 
-    public OperandCoercion coercion() {
+    public CatalogOperands ofCatalog() { return new CatalogOperands(this); }
+
+public OperandCoercion coercion() {
         return coercion;
     }
 
@@ -181,7 +184,7 @@ public final class ExpressionBinder {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = dialect().switched(call);
-            return switched == null ? functions.bind(new CallSpellings(binding, scope).meant(call)) : switched;
+            return switched == null ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, scope).meant(call))) : switched;
         } else if (predicates.binds(expression)) {
             return coercion.withinCondition(() -> predicates.bind(expression));
         } else if (isCollection(expression)) {
@@ -210,13 +213,12 @@ public final class ExpressionBinder {
         try {
             return column(path);
         } catch (QueryException unknown) {
-            if (unknown.code() != QueryErrorCode.UNKNOWN_COLUMN
+            Identifier name = binding.has(Meaning.POSTGRESQL_NAMES) && path.root().text().equalsIgnoreCase("USER") ? new Identifier("CURRENT_USER", false, path.position()) : path.root();
+if (unknown.code() != QueryErrorCode.UNKNOWN_COLUMN
                     || !path.steps().isEmpty()
                     || path.root().quoted()
-                    || !OF_SESSION.contains(path.root().text().toUpperCase(Locale.ROOT))) {
-                throw unknown;
-            }
-            return functions.bind(Expression.FunctionCall.of(path.root(), List.of(), path.position()));
+                    || !OF_SESSION.contains(name.text().toUpperCase(Locale.ROOT))) { throw unknown; }
+            return functions.bind(Expression.FunctionCall.of(name, List.of(), path.position()));
         }
     }
 
@@ -268,7 +270,7 @@ public final class ExpressionBinder {
         } else if (expression instanceof Case conditional) {
             return conditional(conditional);
         } else if (expression instanceof Expression.Cast cast) {
-            return cast(cast);
+            return Objects.requireNonNullElseGet(ofCatalog().cast(cast), () -> cast(cast));
         } else if (expression instanceof Expression.Trim trim) {
             return functions.trim(trim);
         } else if (expression instanceof Expression.TemporalLiteral temporal) {

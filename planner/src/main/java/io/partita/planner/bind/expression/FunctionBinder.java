@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.error.EditDistance;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
@@ -64,10 +65,8 @@ public final class FunctionBinder {
         if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
             return expressions.aggregate(call);
         }
-        if (name.equalsIgnoreCase(RelationLookup.NAME)) {
-            return lookUp(call);
-        }
-        if (named == null) {
+        CatalogFunction ofCatalog = named == null ? CatalogFunction.find(name, binding.catalog()) : null;
+if (named == null && ofCatalog == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_FUNCTION,
                     "there is no function " + name
@@ -86,7 +85,8 @@ public final class FunctionBinder {
                     "DISTINCT, *, FILTER and WITHIN GROUP belong to aggregates, and " + name + " is none",
                     call.position());
         }
-        checkCount(call, named.signature());
+        if (ofCatalog != null) { checkCount(call, ofCatalog.signature()); return new Scalar.Call(ofCatalog, expressions.bindAll(call.arguments())); }
+checkCount(call, named.signature());
         if (binding.options().dialect().has(Meaning.POSTGRESQL_METADATA) && name.equalsIgnoreCase("VERSION")) {
             return new Scalar.Constant(ServerFacts.POSTGRESQL_VERSION);
         }
@@ -99,13 +99,6 @@ public final class FunctionBinder {
         return named.operator() instanceof ScalarFunctions operator
                 ? bind(call, operator)
                 : new Scalar.Call(named.operator(), expressions.bindAll(call.arguments()));
-    }
-
-    private Scalar lookUp(FunctionCall call) {
-        if (call.arguments().size() != 1 || call.distinct() || call.filter().isPresent()) {
-            throw BindingRefusals.invalid("wrong arguments: write TO_REGCLASS('name')", call.position());
-        }
-        return new Scalar.Call(new RelationLookup(binding.catalog()), expressions.bindAll(call.arguments()));
     }
 
     /** The call of a function that gives another value each time; null for any other. */
@@ -138,7 +131,7 @@ public final class FunctionBinder {
         if (kind.movesSequence()) {
             binding.sideEffects().add(SideEffect.MOVES_SEQUENCE);
         }
-        return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), expressions.bindAll(call.arguments()));
+        return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), call.arguments().stream().map(expressions.ofCatalog()::name).toList());
     }
 
     /** Returns the end of a message that names the nearest function, or an empty text if none is near. */

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.ArrayOperator;
@@ -64,7 +65,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
             return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
-        } else if (function instanceof EnumFunction ofEnum) {
+        } else if (function instanceof CatalogFunction ofCatalog && !ofCatalog.form().equals(ValueForm.NONE)) { return ofCatalog.form();
+} else if (function instanceof EnumFunction ofEnum) {
             return ofEnum.kind() == EnumFunction.Kind.ORDER
                     ? ValueForm.NONE
                     : ofEnum.resultType() == SqlType.LIST

@@ -113,7 +113,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
         SqlType type = isElement(array)
                 ? expressions.types().of(array)
                 : expressions.documents().elementType(array);
-        return ArrayOperator.ELEMENT.of(array, DocumentOperands.name(type), place);
+        return ArrayOperator.ELEMENT.of(array, DocumentOperands.name(type), expressions.ofCatalog().place(array, place));
     }
 
     private static boolean isElement(Scalar value) {

@@ -1,5 +1,7 @@
 package io.partita.planner.bind.query;
 
+import io.partita.planner.model.system.SystemCatalog;
+import io.partita.planner.model.system.CatalogView;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.bound.BoundRelation;
@@ -7,7 +9,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.plan.CatalogView;
+
 import io.partita.planner.model.plan.RowNode;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +32,13 @@ final class CatalogViews {
     static @Nullable CatalogView find(Relation.TableReference reference) {
         String first = reference.table().text();
         if (reference.index().isEmpty()) {
-            return Stream.of(CatalogView.values())
-                    .filter(view -> view.isOnSearchPath() && view.name().equalsIgnoreCase(first))
+return !first.regionMatches(true, 0, CatalogView.PREFIX, 0, CatalogView.PREFIX.length()) ? null : SystemCatalog.views().stream()
+                    .filter(view ->  view.name().equalsIgnoreCase(first))
                     .findFirst()
                     .orElse(null);
         }
-        List<CatalogView> views = Stream.of(CatalogView.values())
-                .filter(view -> view.schema().equalsIgnoreCase(first))
+        List<CatalogView> views = SystemCatalog.views().stream()
+                .filter(view -> view.namespace().text().equalsIgnoreCase(first))
                 .toList();
         if (views.isEmpty()) {
             return null;
@@ -47,10 +49,8 @@ final class CatalogViews {
                 .findFirst()
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_TABLE,
-                        views.get(0).schema() + " has the views "
-                                + views.stream().map(CatalogView::viewName).collect(Collectors.joining(", "))
-                                + ", but not " + name.text() + "; SHOW and JDBC's DatabaseMetaData tell the rest",
-                        name.position()));
+                        views.get(0).namespace().text() + " has no view " + name.text() + "; pg_class lists its views, and SHOW and JDBC's DatabaseMetaData tell the rest",
+name.position()));
     }
 
     /** A table or view of the user hides a view of the catalog that is named without its schema. */
@@ -60,7 +60,7 @@ final class CatalogViews {
                         || RelationLookup.find(reference.table(), binding.catalog()) == null)
                 .map(view -> new BoundRelation.Query(
                         new BoundRelation.Planned(
-                                new RowNode.Catalog(view, null), view.columns().size(), ROWS),
-                        view.columns()));
+                                new RowNode.Catalog(view, null), view.descriptions().size(), ROWS),
+                        view.descriptions()));
     }
 }

@@ -209,7 +209,7 @@ final class LateralBinder {
         List<ColumnDescription> columns = new ArrayList<>();
         List<Scalar> outputs = new ArrayList<>();
         for (ColumnDescription column : source.columns()) {
-            outputs.add(output(source, columns.size()));
+            outputs.add(typed(source, columns.size(), element(columns.size(), source.columns().size())));
             columns.add(column.label().isEmpty() ? column.as(name) : column);
         }
         if (function.ordinality()) {
@@ -232,17 +232,21 @@ final class LateralBinder {
         return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
     }
 
-    private Scalar output(ElementSource source, int place) {
-        Scalar value = source.columns().size() == 1
-                ? BoundRelation.Unnested.ELEMENT
-                : nullWithoutRow(ScalarFunctions.STEP.of(
-                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place))));
+/** One of the values of a made row. */
+private static Scalar element(int place, int width) {
+return width == 1 ? BoundRelation.Unnested.ELEMENT : nullWithoutRow(ScalarFunctions.STEP.of(BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place))));
+}
+
+private Scalar typed(ElementSource source, int place, Scalar value) {
+if (source.collection() instanceof Scalar.Call call && call.function().symbol().equals("GENERATE_SUBSCRIPTS")) {
+return expressions.ofCatalog().subscript(call, value);
+}
         return source.columns().get(place).type() == SqlType.JSON
                 ? expressions.documents().result(value)
                 : value;
     }
 
-    /** A function that makes rows among the items of a SELECT stands for a hidden last table of its FROM. */
+    /** A function that makes rows among the items of a SELECT stands for a hidden last table of its FROM. Several advance together. */
     Supplier<BoundRelation> ofItems(List<Query.SelectItem> items, Supplier<BoundRelation> from) {
         List<FunctionCall> calls = new ArrayList<>();
         items.stream()
@@ -250,26 +254,28 @@ final class LateralBinder {
                 .forEach(item -> collect(((Query.Output) item).expression(), calls));
         if (calls.isEmpty()) {
             return from;
-        } else if (calls.size() > 1) {
-            throw BindingRefusals.invalid(
-                    "only one function among the items of a SELECT can make rows; write the others in FROM",
-                    calls.get(1).position());
-        }
-        ElementSource source = elements(calls.get(0));
-        if (source.columns().size() > 1) {
-            throw BindingRefusals.invalid(
-                    "this function makes several columns; write it in FROM",
-                    calls.get(0).position());
-        }
-        FromSource hidden = new FromSource.OfColumns(
-                unnamed(calls.get(0).position()),
-                List.of(source.columns().get(0).as("")),
-                List.of(),
-                null);
-        scope.add(hidden);
-        scope.makesRows(calls.get(0), hidden);
-        return () -> new BoundRelation.Unnested(from.get(), source.collection(), false, List.of(output(source, 0)));
-    }
+}
+List<ElementSource> sources = calls.stream().map(this::ofOneColumn).toList();
+List<Scalar> outputs = new ArrayList<>();
+for (int i = 0; i < calls.size(); i++) {
+ElementSource source = sources.get(i);
+FromSource hidden = new FromSource.OfColumns(unnamed(calls.get(i).position()), List.of(source.columns().get(0).as("")), List.of(), null);
+scope.add(hidden);
+scope.makesRows(calls.get(i), hidden);
+outputs.add(typed(source, 0, element(i, calls.size())));
+}
+List<Scalar> lists = sources.stream().map(ElementSource::collection).toList();
+Scalar rows = lists.size() == 1 ? lists.get(0) : new Scalar.Call(RowFunction.ZIP, lists);
+return () -> new BoundRelation.Unnested(from.get(), rows, false, outputs);
+}
+
+private ElementSource ofOneColumn(FunctionCall call) {
+ElementSource source = elements(call);
+if (source.columns().size() > 1) {
+throw BindingRefusals.invalid("this function makes several columns; write it in FROM", call.position());
+}
+return source;
+}
 
     private static void collect(Expression expression, List<FunctionCall> calls) {
         if (expression instanceof FunctionCall call
@@ -292,7 +298,10 @@ final class LateralBinder {
         RowFunction function = RowFunction.find(call.name().text());
         if (function != null) {
             return new ElementSource(expressions.rows(function.rows(), call), function.columns());
-        } else if (call.name().text().equalsIgnoreCase("UNNEST") && written.size() > 1) {
+        } else if (!GeneratedSeries.makesRows(call.name().text())) {
+Scalar value = expressions.bind(call);
+return new ElementSource(ScalarFunctions.LIST.of(value), List.of(expressions.types().describe("", value)));
+} else if (call.name().text().equalsIgnoreCase("UNNEST") && written.size() > 1) {
             written.forEach(array -> binding.parameters().expect(array, SqlType.LIST, null));
             List<Scalar> arrays = expressions.bindAll(written).stream()
                     .map(expressions.documents()::flat)

@@ -132,7 +132,7 @@ final class RowLabels {
         } else if (node instanceof RowNode.Changes) {
             return ChangeSource.COLUMNS.stream().map(ColumnDescription::label).toList();
         } else if (node instanceof RowNode.Catalog catalog) {
-            return catalog.view().columns().stream()
+            return catalog.view().descriptions().stream()
                     .map(ColumnDescription::label)
                     .toList();
         } else if (node instanceof RowNode.StageRows stage) {

@@ -65,7 +65,10 @@ public record View(
         return query.startsWith(POSTGRESQL) ? SessionOptions.Dialect.POSTGRESQL : SessionOptions.Dialect.SQL;
     }
 
-    /** The CREATE VIEW statement, without a semicolon. */
+    /** Its query without the mark of its dialect. */
+public String writtenQuery() { return query.startsWith(POSTGRESQL) ? query.substring(POSTGRESQL.length()) : query; }
+
+/** The CREATE VIEW statement, without a semicolon. */
     public String statement() {
         String names = columns.isEmpty()
                 ? ""

@@ -1,5 +1,6 @@
 package io.partita.planner.model.function;
 
+import io.partita.parser.StatementParser;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.planner.model.type.ColumnDescription;
@@ -52,7 +53,11 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
                             in -> IntStream.rangeClosed(1, ArrayFunctions.length(in))
                                     .mapToObj(AttributeValue::of),
                             column("", SqlType.INTEGER)),
-                    ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
+                    of("_PG_EXPANDARRAY(list LIST)", RowFunction::numbered, column("", SqlType.MAP)),
+of("PG_GET_KEYWORDS()", in -> StatementParser.reservedWords().stream().sorted().map(word -> AttributeValue.of(word.toLowerCase(Locale.ROOT))), column("word", SqlType.STRING)),
+// No table is a partition of another.
+of("PG_PARTITION_ANCESTORS(relation ANY)", in -> Stream.empty(), column("relid", SqlType.BIGINT)),
+ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
                     ofList(
                             "REGEXP_MATCHES",
                             "REGEXP_ALL_MATCHES",
@@ -86,7 +91,13 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
         return new ColumnDescription(label, type, null, null);
     }
 
-    private static Stream<AttributeValue> entries(Inputs in, UnaryOperator<AttributeValue> shown) {
+    /** Each element as x, with its place from 1 as n. */
+private static Stream<AttributeValue> numbered(Inputs in) {
+List<AttributeValue> elements = in.elements(0);
+return IntStream.range(0, elements.size()).mapToObj(place -> AttributeValue.of(Map.of("x", elements.get(place), "n", AttributeValue.of(place + 1))));
+}
+
+private static Stream<AttributeValue> entries(Inputs in, UnaryOperator<AttributeValue> shown) {
         MapValue object = JsonMembers.object(in.value(0));
         return Jsonb.keys(object).stream()
                 .map(key -> AttributeValue.of(List.of(

@@ -21,7 +21,7 @@ public record Signature(
         parameters = List.copyOf(parameters);
     }
 
-    static Signature of(String text) {
+    public static Signature of(String text) {
         int open = text.indexOf('(');
         int close = text.lastIndexOf(')');
         List<Parameter> parameters = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.partita.planner.model.plan;
 
+import io.partita.planner.model.system.CatalogView;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;

@@ -27,9 +27,10 @@ public enum PostgresqlType {
     INTERVAL("interval", 1186, 1187, 16, 'T'),
     JSONB("jsonb", 3802, 3807, -1, 'U'),
     JSON("json", 114, 199, -1, 'U'),
-    // No column of a table has these. Clients send them as parameters of their queries of the catalog.
+    // No column of a table has these. They occur in queries of the catalog.
     OID("oid", 26, 1028, 4, 'N'),
-    NAME("name", 19, 1003, 64, 'S'),
+    INT2VECTOR("int2vector", 22, 1006, -1, 'A'),
+NAME("name", 19, 1003, 64, 'S'),
     CHAR("\"char\"", 18, 1002, 1, 'Z');
 
     private static final String ARRAY = "[]";
@@ -146,8 +147,4 @@ public enum PostgresqlType {
         return (type == SqlType.LIST ? "_" : "") + of(type, declared).typeName();
     }
 
-    /** The name of a type in {@code information_schema}: {@code integer}. */
-    public static String standardName(SqlType type, String declared) {
-        return type == SqlType.LIST ? "ARRAY" : of(type, declared).standardName;
-    }
 }

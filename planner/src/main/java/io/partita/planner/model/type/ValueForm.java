@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param size the fewest digits after the point, or characters
  * @param enumType of the value or of its elements, or null
  * @param element the type of the elements of a SQL array, which the other components then describe; null for any other value
+ * @param catalog the type of the catalog that it has, or null
  */
 public record ValueForm(
         SqlType type,
         int size,
         @Nullable EnumType enumType,
-        @Nullable SqlType element) {
+        @Nullable SqlType element, @Nullable CatalogForm catalog) {
     public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
@@ -30,7 +31,9 @@ public record ValueForm(
         this(type, size, null, null);
     }
 
-    public static ValueForm of(EnumType type) {
+    private ValueForm(SqlType type, int size, @Nullable EnumType enumType, @Nullable SqlType element) { this(type, size, enumType, element, null); }
+
+public static ValueForm of(EnumType type) {
         return new ValueForm(SqlType.ANY, 0, type, null);
     }
 

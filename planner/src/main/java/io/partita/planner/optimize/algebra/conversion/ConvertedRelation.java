@@ -113,7 +113,7 @@ sealed interface ConvertedRelation {
             } else if (node instanceof RowNode.Changes) {
                 return ChangeSource.COLUMNS.size();
             } else if (node instanceof RowNode.Catalog catalog) {
-                return catalog.view().columns().size();
+                return catalog.view().descriptions().size();
             } else if (node instanceof RowNode.StageRows stage) {
                 return stage.columns().size();
             } else if (node instanceof RowNode.CommonUse common) {

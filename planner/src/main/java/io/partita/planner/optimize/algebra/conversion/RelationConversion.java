@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -179,8 +180,7 @@ public final class RelationConversion {
                         .orElse(node);
             } else if (call.function() == ScalarFunctions.EQUAL
                     && call.operands().get(0) instanceof Scalar.Column column
-                    && catalog.view().isTableName(column.index())
-                    && call.operands().get(1).isConstant()) {
+                    && catalog.view().isKey(column.index()) && CatalogFunction.isStable(call.operands().get(1))) {
                 return new RowNode.Catalog(catalog.view(), call.operands().get(1));
             }
         }

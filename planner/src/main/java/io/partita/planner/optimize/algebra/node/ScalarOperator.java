@@ -1,5 +1,6 @@
 package io.partita.planner.optimize.algebra.node;
 
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.expression.Path;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
@@ -80,7 +81,8 @@ public final class ScalarOperator extends SqlSpecialOperator {
 
     @Override
     public boolean isDeterministic() {
-        return !(meaning instanceof ScalarFunction function) || function.isDeterministic();
+        // The catalog stays the same throughout an execution, so conditions on it may move into joins.
+return !(meaning instanceof ScalarFunction function) || function.isDeterministic() || function instanceof CatalogFunction;
     }
 
     @Override

@@ -1,0 +1,55 @@
+package io.partita.planner.bind.query;
+
+import io.partita.planner.model.type.ValueOrigin;
+import io.partita.planner.model.system.CatalogFunction;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.bind.bound.BoundStatement;
+import java.util.List;
+import java.util.ArrayList;
+import io.partita.planner.model.type.SqlType;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.model.plan.Plan;
+/** Turns the columns of a {@link CatalogForm} into text, where the rows leave the statement. */
+public final class CatalogResults {
+    private CatalogResults() {}
+
+    /** Binds a query whose rows go to the client. */
+    public static BoundStatement bind(Query query, Binding binding) {
+        BoundStatement bound = new QueryBinder(binding).bind(query);
+        if (columns(bound).stream().allMatch(column -> column.form().catalog() == null)) {
+            return bound;
+        }
+        return new BoundStatement.Inserting(
+                bound instanceof BoundStatement.Queried ? new RelationBinder(binding).statement(query) : bound,
+                plan -> shown((Plan.Reading) plan, binding.catalog()));
+    }
+
+    private static List<ColumnDescription> columns(BoundStatement bound) {
+        if (bound instanceof BoundStatement.Related related) {
+            return related.query().columns();
+        }
+        return bound instanceof BoundStatement.Queried queried ? queried.query().columns() : ((Plan.Reading) ((BoundStatement.Planned) bound).plan()).columns();
+    }
+
+    private static Plan shown(Plan.Reading plan, SqlCatalog catalog) {
+        List<Scalar> outputs = new ArrayList<>();
+        for (ColumnDescription column : plan.revealed().columns()) {
+            Scalar value = new Scalar.Column(outputs.size());
+            CatalogForm form = column.form().catalog();
+            outputs.add(form == null ? value : CatalogFunction.text(value, form, catalog));
+        }
+        RowNode root = plan.root() instanceof RowNode.WithSubqueries with
+                ? new RowNode.WithSubqueries(new RowNode.Compute(with.input(), outputs), with.subqueries(), with.fallback())
+                : new RowNode.Compute(plan.root(), outputs);
+        List<ColumnDescription> columns = plan.columns().stream()
+                .map(column -> column.form().catalog() == null ? column : new ColumnDescription(column.label(), SqlType.STRING, null, null).withOrigin(column.form().catalog() == CatalogForm.VECTOR ? ValueOrigin.VECTOR_TEXT : ValueOrigin.UNKNOWN))
+                .toList();
+        return new Plan.Reading(root, columns, plan.hasOtherAttributes());
+    }
+}
+

@@ -1,0 +1,37 @@
+package io.partita.planner.model.system;
+
+import java.util.HashSet;
+import java.util.zip.CRC32C;
+import java.util.Set;
+import java.nio.charset.StandardCharsets;
+/**
+ * Numbers the objects of one kind. An OID is a hash of the name, so all nodes and sessions agree on it without a stored counter.
+ * Of two names with the same hash, the later one gets the next free number.
+ */
+final class Oids {
+    /** The one role, which stands for the user of the session. */
+    static final long USER = 10;
+
+    /** PostgreSQL keeps the lower numbers for itself. */
+    private static final long FIRST = 16_384;
+
+    /** Many clients read an OID as a signed integer of 32 bits. */
+    private static final long COUNT = 2_000_000_000;
+
+    private final String kind;
+    private final Set<Long> taken = new HashSet<>();
+
+    Oids(String kind) {
+        this.kind = kind;
+    }
+
+    long next(String... names) {
+        CRC32C hash = new CRC32C();
+        hash.update((kind + "\0" + String.join("\0", names)).getBytes(StandardCharsets.UTF_8));
+        long oid = FIRST + hash.getValue() % COUNT;
+        while (!taken.add(oid)) {
+            oid++;
+        }
+        return oid;
+    }
+}

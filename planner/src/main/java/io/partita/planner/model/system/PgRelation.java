@@ -1,0 +1,67 @@
+package io.partita.planner.model.system;
+
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.engine.api.CallLimit;
+import java.util.List;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.Column;
+/** A row of {@code pg_class}: a table, a view, an index or a sequence. */
+interface PgRelation {
+    long oid();
+
+    String name();
+
+    /** The letter of its {@code relkind}. */
+    String kind();
+
+    /** Its columns without the sampled attributes. */
+    List<Column> columns();
+
+    default PgNamespace namespace() {
+        return PgNamespace.PUBLIC;
+    }
+
+    /** A view of the user. */
+    record OfView(long oid, View view, SqlCatalog catalog) implements PgRelation {
+        @Override
+        public String name() {
+            return view.name();
+        }
+
+        @Override
+        public String kind() {
+            return "v";
+        }
+
+        /** None if what it reads is gone or forbidden. */
+        @Override
+        public List<Column> columns() {
+            try {
+                return catalog.columns(view);
+            } catch (QueryException broken) {
+                CallLimit.current().check();
+                return List.of();
+            }
+        }
+    }
+
+    /** A sequence. No query can read it as a table, so it has no columns. */
+    record OfSequence(long oid, Sequence sequence) implements PgRelation {
+        @Override
+        public String name() {
+            return sequence.name();
+        }
+
+        @Override
+        public String kind() {
+            return "S";
+        }
+
+        @Override
+        public List<Column> columns() {
+            return List.of();
+        }
+    }
+}

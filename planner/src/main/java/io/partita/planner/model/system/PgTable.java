@@ -1,0 +1,64 @@
+package io.partita.planner.model.system;
+
+import io.partita.engine.api.table.ColumnDefault;
+import java.util.Objects;
+import java.util.Map;
+import io.partita.planner.model.constraint.TableConstraint;
+import java.util.stream.IntStream;
+import io.partita.planner.model.catalog.SqlTable;
+import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.TreeMap;
+import io.partita.planner.model.catalog.Column;
+/** A SQL table or a document table. */
+record PgTable(long oid, SqlTable table) implements PgRelation {
+    @Override
+    public String name() {
+        return table.name();
+    }
+
+    @Override
+    public String kind() {
+        return "r";
+    }
+
+    @Override
+    public List<Column> columns() {
+        return table.columns();
+    }
+
+    /** The place of a column, from 1; 0 if there is no such column. */
+    int number(@Nullable String column) {
+        return IntStream.range(0, columns().size()).filter(place -> columns().get(place).name().equals(column)).findFirst().orElse(-1) + 1;
+    }
+
+    List<Integer> numbers(List<String> names) {
+        return names.stream().map(this::number).toList();
+    }
+
+    /** The comments by the numbers of their columns. That of the table has the number 0. */
+    Map<Integer, String> comments() {
+        Map<Integer, String> comments = new TreeMap<>();
+        comments.put(0, table.definition().comment());
+        table.definition().columns().forEach(column -> comments.putIfAbsent(number(column.name()), column.comment()));
+        comments.values().removeIf(Objects::isNull);
+        return comments;
+    }
+
+    /** PostgreSQL enforces foreign keys with triggers, and psql looks for them only where there are triggers. */
+    boolean hasTriggers() {
+        return !table.rules().referrers().isEmpty() || !table.rules().all(TableConstraint.ForeignKey.class).isEmpty();
+    }
+
+    boolean hasIndex() {
+        return !table.primaryKey().isEmpty() || !table.definition().indexes().isEmpty() || !table.rules().all(TableConstraint.Unique.class).isEmpty();
+    }
+
+    /** The name of the sequence that belongs to a column, or null. */
+    @Nullable String sequence(Column column) {
+        if (column.byDefault() instanceof ColumnDefault.Value value) {
+            return table.rules().sequences().stream().filter(name -> value.expression().contains("'" + name + "'")).findFirst().orElse(null);
+        }
+        return column.byDefault() instanceof ColumnDefault.Identity identity ? identity.sequence() : null;
+    }
+}
