@@ -21,7 +21,10 @@ final class Builders {
     private final StatementBuilder statements;
 
     Builders(Source source, TokenList tokens, StatementReader.Spelling spelling) {
-        names = new NameBuilder(source, spelling == StatementReader.Spelling.FOLDED, spelling.isPostgresql() && !ForeignSpellings.storesExpressions(tokens));
+        names = new NameBuilder(
+                source,
+                spelling == StatementReader.Spelling.FOLDED,
+                spelling.isPostgresql() && !ForeignSpellings.storesExpressions(tokens));
         aliases = new NameBuilder(source, spelling.isPostgresql());
         literals = new LiteralBuilder(source, tokens, this);
         expressions = new ExpressionBuilder(source, this);

@@ -1,8 +1,8 @@
 package io.partita.parser.internal;
 
-import java.util.stream.IntStream;
 import java.util.BitSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Finds the words of expressions that PostgreSQL has and PartiQL lacks. Each remains a name wherever a name can stand. */
 record ExpressionWords(TokenList tokens, BitSet dropped) {
@@ -62,9 +62,12 @@ record ExpressionWords(TokenList tokens, BitSet dropped) {
             dropped.set(at + 1);
         } else if (before == PartitaLexer.RPAREN && next == PartitaLexer.LPAREN && word(at).equals("OVERLAPS")) {
             tokens.setType(at, PartitaLexer.OVERLAPS);
-        } else if (next == PartitaLexer.LPAREN && tokens.type(at + 3) == PartitaLexer.DOT && word(at).equals("OPERATOR") && word(at + 2).equals("PG_CATALOG")) {
-unwrapOperator(at);
-} else if (next == PartitaLexer.EQUAL
+        } else if (next == PartitaLexer.LPAREN
+                && tokens.type(at + 3) == PartitaLexer.DOT
+                && word(at).equals("OPERATOR")
+                && word(at + 2).equals("PG_CATALOG")) {
+            unwrapOperator(at);
+        } else if (next == PartitaLexer.EQUAL
                 && tokens.type(at + 2) == PartitaLexer.GREATER
                 && (before == PartitaLexer.COMMA
                         || (before == PartitaLexer.LPAREN && tokens.type(at - 2) == PartitaLexer.IDENTIFIER))) {
@@ -74,12 +77,18 @@ unwrapOperator(at);
     }
 
     /** Leaves only the signs of {@code OPERATOR(pg_catalog.~)}, which are up to three tokens. */
-private void unwrapOperator(int at) {
-int signs = at + 4;
-IntStream.rangeClosed(signs + 1, signs + 3).filter(close -> tokens.type(close) == PartitaLexer.RPAREN).findFirst().ifPresent(close -> { dropped.set(at, signs); dropped.set(close); });
-}
+    private void unwrapOperator(int at) {
+        int signs = at + 4;
+        IntStream.rangeClosed(signs + 1, signs + 3)
+                .filter(close -> tokens.type(close) == PartitaLexer.RPAREN)
+                .findFirst()
+                .ifPresent(close -> {
+                    dropped.set(at, signs);
+                    dropped.set(close);
+                });
+    }
 
-private boolean isRenamed(int at) {
+    private boolean isRenamed(int at) {
         return tokens.type(at - 1) == PartitaLexer.RENAME || tokens.type(at - 2) == PartitaLexer.RENAME;
     }
 

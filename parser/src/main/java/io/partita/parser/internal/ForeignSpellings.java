@@ -1,9 +1,9 @@
 package io.partita.parser.internal;
 
-import java.util.stream.IntStream;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.antlr.v4.runtime.Token;
 
 /**
@@ -66,11 +66,12 @@ final class ForeignSpellings {
     }
 
     /** Whether a statement stores its expressions in a schema record. */
-static boolean storesExpressions(TokenList tokens) {
-return DEFINING.contains(tokens.type(0)) && IntStream.range(0, tokens.size()).noneMatch(at -> tokens.type(at) == PartitaLexer.SELECT);
-}
+    static boolean storesExpressions(TokenList tokens) {
+        return DEFINING.contains(tokens.type(0))
+                && IntStream.range(0, tokens.size()).noneMatch(at -> tokens.type(at) == PartitaLexer.SELECT);
+    }
 
-/** PostgreSQL has no such value. The test IS MISSING stays. */
+    /** PostgreSQL has no such value. The test IS MISSING stays. */
     static void readMissingAsName(TokenList tokens) {
         for (int at = 0; at < tokens.size(); at++) {
             if (tokens.type(at) == PartitaLexer.MISSING
@@ -144,9 +145,9 @@ return DEFINING.contains(tokens.type(0)) && IntStream.range(0, tokens.size()).no
     private void dropSchema(int dot, boolean isCertain) {
         boolean isCall = tokens.type(dot + 2) == PartitaLexer.LPAREN;
         boolean isOfColumn = tokens.type(dot + 2) == PartitaLexer.DOT || tokens.type(dot + 2) == PartitaLexer.DOT_STAR;
-boolean isSchema = ((isCertain || isCall) && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog")))
-|| ((isCall || isOfColumn) && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
-if (isSchema && tokens.type(dot - 2) != PartitaLexer.DOT) {
+        boolean isSchema = ((isCertain || isCall) && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog")))
+                || ((isCall || isOfColumn) && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
+        if (isSchema && tokens.type(dot - 2) != PartitaLexer.DOT) {
             dropped.set(dot - 1, dot + 1);
         }
     }

@@ -21,12 +21,15 @@ final class NameBuilder {
 
     private final Source source;
     private final boolean foldsNames;
-private final boolean hasRegclass;
+    private final boolean hasRegclass;
 
-    NameBuilder(Source source, boolean foldsNames) { this(source, foldsNames, false); }
+    NameBuilder(Source source, boolean foldsNames) {
+        this(source, foldsNames, false);
+    }
 
-/** @param hasRegclass whether REGCLASS is a type of its own, and not text */
-NameBuilder(Source source, boolean foldsNames, boolean hasRegclass) { this.hasRegclass = hasRegclass;
+    /** @param hasRegclass whether REGCLASS is a type of its own, and not text */
+    NameBuilder(Source source, boolean foldsNames, boolean hasRegclass) {
+        this.hasRegclass = hasRegclass;
         this.source = source;
         this.foldsNames = foldsNames;
     }
@@ -142,7 +145,7 @@ NameBuilder(Source source, boolean foldsNames, boolean hasRegclass) { this.hasRe
             }
         }
         TypeName written = new TypeName(words.toString(), arguments, source.position(context));
-TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
+        TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
         return context.ARRAY_BRACKETS() == null ? type : type.array();
     }
 

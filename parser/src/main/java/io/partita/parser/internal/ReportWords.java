@@ -15,7 +15,10 @@ final class ReportWords {
             "GENERATE_SERIES",
             "UNNEST",
             "GENERATE_SUBSCRIPTS",
-            "_PG_EXPANDARRAY", "PG_GET_KEYWORDS", "PG_PARTITION_ANCESTORS", "REGEXP_MATCHES",
+            "_PG_EXPANDARRAY",
+            "PG_GET_KEYWORDS",
+            "PG_PARTITION_ANCESTORS",
+            "REGEXP_MATCHES",
             "REGEXP_SPLIT_TO_TABLE",
             "JSON_ARRAY_ELEMENTS",
             "JSONB_ARRAY_ELEMENTS",
@@ -64,7 +67,8 @@ final class ReportWords {
     }
 
     private void read(int at) {
-        if ((tokens.type(at - 1) == PartitaLexer.DOT && !(dropped.get(at - 1) && TABLE_FUNCTIONS.contains(word(at)))) || (isKeyword(at - 1, PartitaLexer.AS) && Words.isReserved(tokens.type(at)))) {
+        if ((tokens.type(at - 1) == PartitaLexer.DOT && !(dropped.get(at - 1) && TABLE_FUNCTIONS.contains(word(at))))
+                || (isKeyword(at - 1, PartitaLexer.AS) && Words.isReserved(tokens.type(at)))) {
             names.set(at);
         } else if (!dropped.get(at)) {
             resolve(at);
@@ -215,9 +219,14 @@ final class ReportWords {
                         at,
                         PartitaLexer.UNPIVOT,
                         opens ? tokens.type(at + 3) == PartitaLexer.FOR : tokens.type(at + 2) == PartitaLexer.NULLS);
-            // A function of one value makes one row. After FROM or a parenthesis, it may be an operand of EXTRACT or the like.
-case "STRING_TO_ARRAY" -> { if (opens && beginsRelation(at) && tokens.type(at - 1) == PartitaLexer.COMMA) { tokens.setType(at, PartitaLexer.TABLE_FUNCTION); } }
-case "QUALIFY" -> setIf(at, PartitaLexer.QUALIFY, beginsCondition(at + 1));
+            // A function of one value makes one row. After FROM or a parenthesis, it may be an operand of EXTRACT or
+            // the like.
+            case "STRING_TO_ARRAY" -> {
+                if (opens && beginsRelation(at) && tokens.type(at - 1) == PartitaLexer.COMMA) {
+                    tokens.setType(at, PartitaLexer.TABLE_FUNCTION);
+                }
+            }
+            case "QUALIFY" -> setIf(at, PartitaLexer.QUALIFY, beginsCondition(at + 1));
             default -> {}
         }
     }
@@ -299,7 +308,8 @@ case "QUALIFY" -> setIf(at, PartitaLexer.QUALIFY, beginsCondition(at + 1));
 
     private boolean beginsRelation(int at) {
         boolean hasSchema = tokens.type(at - 1) == PartitaLexer.DOT && dropped.get(at - 1);
-return clause == Clause.FROM && switch (tokens.type(at - (hasSchema ? 3 : 1))) {
+        return clause == Clause.FROM
+                && switch (tokens.type(at - (hasSchema ? 3 : 1))) {
                     case PartitaLexer.FROM,
                             PartitaLexer.JOIN,
                             PartitaLexer.USING,

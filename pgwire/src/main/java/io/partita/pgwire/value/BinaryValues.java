@@ -55,7 +55,7 @@ final class BinaryValues {
             case TIMESTAMP, TIMESTAMPTZ -> fixed.putLong(micros(StoredTimeText.parse(text)));
             case INTERVAL -> interval(Interval.of(AttributeValue.of(text)), fixed);
             case INT2VECTOR -> vector(text.split(" ", -1));
-case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
+            case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
             default -> ByteBuffer.wrap(text.getBytes(UTF_8));
         };
         return bytes.array();
@@ -89,13 +89,20 @@ case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
     }
 
     /** An array of one dimension, without NULL, whose subscripts begin at 0. */
-private static ByteBuffer vector(String[] numbers) {
-ByteBuffer bytes = ByteBuffer.allocate(5 * Integer.BYTES + numbers.length * (Integer.BYTES + Short.BYTES)).putInt(1).putInt(0).putInt(PostgresqlType.INT2.oid()).putInt(numbers.length).putInt(0);
-for (String number : numbers) { bytes.putInt(Short.BYTES).putShort(Short.parseShort(number)); }
-return bytes;
-}
+    private static ByteBuffer vector(String[] numbers) {
+        ByteBuffer bytes = ByteBuffer.allocate(5 * Integer.BYTES + numbers.length * (Integer.BYTES + Short.BYTES))
+                .putInt(1)
+                .putInt(0)
+                .putInt(PostgresqlType.INT2.oid())
+                .putInt(numbers.length)
+                .putInt(0);
+        for (String number : numbers) {
+            bytes.putInt(Short.BYTES).putShort(Short.parseShort(number));
+        }
+        return bytes;
+    }
 
-private static long micros(Temporal time) {
+    private static long micros(Temporal time) {
         return ChronoUnit.MICROS.between(
                 EPOCH,
                 time instanceof OffsetDateTime moment

@@ -42,7 +42,9 @@ public record WireType(PostgresqlType base, boolean isArray) {
 
     /** The type of a column, given the one that JDBC reports. A list that is no SQL array is JSON. */
     public static WireType of(ColumnDescription column, JdbcType reported) {
-        WireType type = column.origin() == ValueOrigin.VECTOR_TEXT ? new WireType(PostgresqlType.INT2VECTOR, false) : named(reported.name());
+        WireType type = column.origin() == ValueOrigin.VECTOR_TEXT
+                ? new WireType(PostgresqlType.INT2VECTOR, false)
+                : named(reported.name());
         SqlType element = column.form().element();
         if (element == null) {
             return type.isArray || (column.origin() == ValueOrigin.JSON_MEMBER && column.type() == SqlType.ANY)

@@ -1,6 +1,5 @@
 package io.partita.planner.bind;
 
-import io.partita.planner.bind.query.CatalogResults;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Expression;
@@ -14,8 +13,8 @@ import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.bind.definition.BackupBinder;
 import io.partita.planner.bind.definition.DefinitionBinder;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.query.CatalogResults;
 import io.partita.planner.bind.query.LockingQueryBinder;
-import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.CopyBinder;
 import io.partita.planner.bind.write.StageBinder;

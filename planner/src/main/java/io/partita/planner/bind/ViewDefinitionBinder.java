@@ -1,7 +1,5 @@
 package io.partita.planner.bind;
 
-import io.partita.planner.model.session.Meaning;
-import java.util.Optional;
 import io.partita.engine.api.CallLimit;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
@@ -28,6 +26,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.time.Instant;
@@ -35,6 +34,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The statements that make, drop and describe views. */
@@ -232,13 +232,18 @@ public final class ViewDefinitionBinder {
                     .toList();
         }
         return bound.columns().stream()
-                .map(column ->
-                        view.dialect().has(Meaning.POSTGRESQL_METADATA) ? asDeclared(column, catalog) : new Column(column.label(), column.type(), column.type().sqlName(), Column.Origin.VIEW))
+                .map(column -> view.dialect().has(Meaning.POSTGRESQL_METADATA)
+                        ? asDeclared(column, catalog)
+                        : new Column(
+                                column.label(), column.type(), column.type().sqlName(), Column.Origin.VIEW))
                 .toList();
     }
 
-private static Column asDeclared(ColumnDescription column, SqlCatalog catalog) {
-return Optional.ofNullable(column.attribute() == null ? null : column.table()).flatMap(table -> catalog.table(table).column(column.attribute()))
-.filter(declared -> declared.type() == column.type()).map(declared -> declared.inView(column.label())).orElseGet(() -> Column.ofView(column));
-}
+    private static Column asDeclared(ColumnDescription column, SqlCatalog catalog) {
+        return Optional.ofNullable(column.attribute() == null ? null : column.table())
+                .flatMap(table -> catalog.table(table).column(column.attribute()))
+                .filter(declared -> declared.type() == column.type())
+                .map(declared -> declared.inView(column.label()))
+                .orElseGet(() -> Column.ofView(column));
+    }
 }

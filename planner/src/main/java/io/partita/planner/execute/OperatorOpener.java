@@ -1,6 +1,5 @@
 package io.partita.planner.execute;
 
-import io.partita.planner.model.expression.Arguments;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.changes.ChangeTuples;
 import io.partita.planner.execute.explain.StepRows;
@@ -32,6 +31,7 @@ import io.partita.planner.execute.reduction.ReducedRead;
 import io.partita.planner.execute.spill.RowSorter;
 import io.partita.planner.execute.spill.SortedRuns;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -151,7 +151,11 @@ final class OperatorOpener {
             return ChangeTuples.open(changes.source(), context, demand);
         } else if (node instanceof RowNode.Catalog view) {
             Arguments arguments = context.arguments();
-return new ListedTuples(view.view().rows(catalog, arguments, view.table() == null ? null : view.table().evaluate(Row.EMPTY, arguments)));
+            return new ListedTuples(view.view()
+                    .rows(
+                            catalog,
+                            arguments,
+                            view.table() == null ? null : view.table().evaluate(Row.EMPTY, arguments)));
         } else if (node instanceof RowNode.StageRows stage) {
             return new UnpackedRows(
                     context.arguments().stages().get(stage.number()).iterator());

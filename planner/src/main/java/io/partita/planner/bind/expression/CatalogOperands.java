@@ -1,20 +1,21 @@
 package io.partita.planner.bind.expression;
 
-import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.model.catalog.SqlCatalog;
-import java.util.Set;
-import java.util.Locale;
-import io.partita.planner.model.system.CatalogFunction;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.session.Meaning;
-import java.util.List;
-import io.partita.parser.syntax.TypeName;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.system.CatalogFunction;
+import io.partita.planner.model.type.CatalogForm;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Binds the values that have a {@link CatalogForm}, and the other types of {@code pg_catalog}. */
 public record CatalogOperands(ExpressionBinder expressions) {
     private static final Set<String> TEXT_TYPES = Set.of("NAME", "\"char\"");
@@ -22,33 +23,55 @@ public record CatalogOperands(ExpressionBinder expressions) {
     private static final Scalar ONE = new Scalar.Constant(AttributeValue.of(1));
 
     /** Binds a cast to a type of the catalog, or returns null for any other. */
-    @Nullable Scalar cast(Expression.Cast cast) {
+    @Nullable
+    Scalar cast(Expression.Cast cast) {
         TypeName type = cast.type();
         CatalogForm form = form(type);
-        if (type.element().map(CatalogOperands::form).isPresent()) { return array(cast, type.element().get()); } else if (form != null) {
+        if (type.element().map(CatalogOperands::form).isPresent()) {
+            return array(cast, type.element().get());
+        } else if (form != null) {
             Scalar operand = expressions.bind(cast.operand());
-            return cast.lenient() ? new Scalar.Call(CatalogFunction.find("TO_" + form, catalog()), List.of(operand)) : CatalogFunction.cast(operand, form, catalog());
+            return cast.lenient()
+                    ? new Scalar.Call(CatalogFunction.find("TO_" + form, catalog()), List.of(operand))
+                    : CatalogFunction.cast(operand, form, catalog());
         }
         return TEXT_TYPES.contains(type.name()) && expressions.binding().has(Meaning.POSTGRESQL_METADATA)
-                ? expressions.bind(new Expression.Cast(cast.operand(), new TypeName("TEXT", List.of(), type.position()), cast.lenient(), cast.position()))
+                ? expressions.bind(new Expression.Cast(
+                        cast.operand(),
+                        new TypeName("TEXT", List.of(), type.position()),
+                        cast.lenient(),
+                        cast.position()))
                 : null;
     }
 
     private Scalar array(Expression.Cast cast, TypeName element) {
-List<Expression> names = expressions.orArray(cast.operand()) instanceof Expression.ListLiteral list ? list.elements() : DocumentOperands.elements(cast.operand());
-if (names == null) {
-throw BindingRefusals.unsupported("only a literal can be cast to " + element.name() + "[]; cast the elements of UNNEST", cast.position());
-}
-return expressions.bind(new Expression.ListLiteral(names.stream().<Expression>map(name -> new Expression.Cast(name, element, cast.lenient(), name.position())).toList(), cast.position()));
-}
+        List<Expression> names = expressions.orArray(cast.operand()) instanceof Expression.ListLiteral list
+                ? list.elements()
+                : DocumentOperands.elements(cast.operand());
+        if (names == null) {
+            throw BindingRefusals.unsupported(
+                    "only a literal can be cast to " + element.name() + "[]; cast the elements of UNNEST",
+                    cast.position());
+        }
+        return expressions.bind(new Expression.ListLiteral(
+                names.stream()
+                        .<Expression>map(name -> new Expression.Cast(name, element, cast.lenient(), name.position()))
+                        .toList(),
+                cast.position()));
+    }
 
-static @Nullable CatalogForm form(TypeName type) {
-        return Stream.of(CatalogForm.values()).filter(form -> form != CatalogForm.VECTOR && form.name().equals(type.name())).findFirst().orElse(null);
+    static @Nullable CatalogForm form(TypeName type) {
+        return Stream.of(CatalogForm.values())
+                .filter(form -> form != CatalogForm.VECTOR && form.name().equals(type.name()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Binds the name of a sequence. The cast in {@code 'ids'::regclass} is passed over, so that drawing a number reads no catalog. */
     Scalar name(Expression written) {
-        if (written instanceof Expression.Cast cast && form(cast.type()) != null && cast.operand() instanceof Expression.StringLiteral text) {
+        if (written instanceof Expression.Cast cast
+                && form(cast.type()) != null
+                && cast.operand() instanceof Expression.StringLiteral text) {
             return expressions.bind(text);
         }
         Scalar bound = expressions.bind(written);
@@ -56,7 +79,8 @@ static @Nullable CatalogForm form(TypeName type) {
     }
 
     /** Reads a literal or parameter as the name of an object if it is compared with one, as in {@code typinput = 'array_in'}. Returns null otherwise. */
-    @Nullable Scalar beside(Scalar open, Scalar other) {
+    @Nullable
+    Scalar beside(Scalar open, Scalar other) {
         CatalogForm form = formOf(other);
         return form == null || form == CatalogForm.VECTOR ? null : CatalogFunction.cast(open, form, catalog());
     }
@@ -68,7 +92,9 @@ static @Nullable CatalogForm form(TypeName type) {
 
     /** The subscript of a place from 1 in the array that a call reads. */
     public Scalar subscript(Scalar call, Scalar place) {
-        return call instanceof Scalar.Call reading && formOf(reading.operands().get(0)) == CatalogForm.VECTOR ? ScalarFunctions.MINUS.of(place, ONE) : place;
+        return call instanceof Scalar.Call reading && formOf(reading.operands().get(0)) == CatalogForm.VECTOR
+                ? ScalarFunctions.MINUS.of(place, ONE)
+                : place;
     }
 
     /** The result of a call, which counts from 0 if it is a bound of a vector. */
@@ -84,4 +110,3 @@ static @Nullable CatalogForm form(TypeName type) {
         return expressions.binding().catalog();
     }
 }
-

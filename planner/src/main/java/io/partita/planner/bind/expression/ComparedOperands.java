@@ -1,6 +1,5 @@
 package io.partita.planner.bind.expression;
 
-import java.util.Objects;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
@@ -19,6 +18,7 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -186,8 +186,11 @@ public final class ComparedOperands {
         }
         return switch (other.type()) {
             case JSON -> expressions.documents().reading(JsonCoercion.VALUE).of(scalar);
-            case BIGINT -> Objects.requireNonNullElseGet(expressions.ofCatalog().beside(scalar, other.scalar()), () -> converted(Coercion.NUMBER, side, other));
-case NUMBER, INTEGER, DOUBLE -> converted(Coercion.NUMBER, side, other);
+            case BIGINT ->
+                Objects.requireNonNullElseGet(
+                        expressions.ofCatalog().beside(scalar, other.scalar()),
+                        () -> converted(Coercion.NUMBER, side, other));
+            case NUMBER, INTEGER, DOUBLE -> converted(Coercion.NUMBER, side, other);
             case BOOLEAN -> converted(Coercion.BOOLEAN, side, other);
             // A key refuses a parameter of another type by itself.
             case STRING ->

@@ -1,7 +1,5 @@
 package io.partita.planner.bind.expression;
 
-import io.partita.planner.model.system.CatalogFunction;
-import io.partita.planner.model.type.CatalogForm;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -18,6 +16,8 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions.Dialect;
+import io.partita.planner.model.system.CatalogFunction;
+import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -82,8 +82,10 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** Prepares a scalar for its conversion to text. */
     public Scalar text(Scalar value) {
-CatalogForm ofCatalog = new ScalarTypes(scope).forms().of(value).catalog();
-if (ofCatalog != null) { return CatalogFunction.text(value, ofCatalog, binding.catalog()); }
+        CatalogForm ofCatalog = new ScalarTypes(scope).forms().of(value).catalog();
+        if (ofCatalog != null) {
+            return CatalogFunction.text(value, ofCatalog, binding.catalog());
+        }
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
             return value;
         }

@@ -1,6 +1,5 @@
 package io.partita.planner.bind.expression;
 
-import java.util.Objects;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
@@ -38,6 +37,7 @@ import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -106,9 +106,11 @@ public final class ExpressionBinder {
         return new DocumentOperands(this);
     }
 
-    public CatalogOperands ofCatalog() { return new CatalogOperands(this); }
+    public CatalogOperands ofCatalog() {
+        return new CatalogOperands(this);
+    }
 
-public OperandCoercion coercion() {
+    public OperandCoercion coercion() {
         return coercion;
     }
 
@@ -184,7 +186,9 @@ public OperandCoercion coercion() {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = dialect().switched(call);
-            return switched == null ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, scope).meant(call))) : switched;
+            return switched == null
+                    ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, scope).meant(call)))
+                    : switched;
         } else if (predicates.binds(expression)) {
             return coercion.withinCondition(() -> predicates.bind(expression));
         } else if (isCollection(expression)) {
@@ -213,11 +217,16 @@ public OperandCoercion coercion() {
         try {
             return column(path);
         } catch (QueryException unknown) {
-            Identifier name = binding.has(Meaning.POSTGRESQL_NAMES) && path.root().text().equalsIgnoreCase("USER") ? new Identifier("CURRENT_USER", false, path.position()) : path.root();
-if (unknown.code() != QueryErrorCode.UNKNOWN_COLUMN
+            Identifier name =
+                    binding.has(Meaning.POSTGRESQL_NAMES) && path.root().text().equalsIgnoreCase("USER")
+                            ? new Identifier("CURRENT_USER", false, path.position())
+                            : path.root();
+            if (unknown.code() != QueryErrorCode.UNKNOWN_COLUMN
                     || !path.steps().isEmpty()
                     || path.root().quoted()
-                    || !OF_SESSION.contains(name.text().toUpperCase(Locale.ROOT))) { throw unknown; }
+                    || !OF_SESSION.contains(name.text().toUpperCase(Locale.ROOT))) {
+                throw unknown;
+            }
             return functions.bind(Expression.FunctionCall.of(name, List.of(), path.position()));
         }
     }

@@ -1,6 +1,5 @@
 package io.partita.planner.bind.expression;
 
-import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.error.EditDistance;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.item.AttributeValue;
@@ -11,7 +10,6 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.model.catalog.AdvisoryFunction;
-import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -31,6 +29,7 @@ import io.partita.planner.model.function.ServerFacts;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.interval.Interval;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +65,7 @@ public final class FunctionBinder {
             return expressions.aggregate(call);
         }
         CatalogFunction ofCatalog = named == null ? CatalogFunction.find(name, binding.catalog()) : null;
-if (named == null && ofCatalog == null) {
+        if (named == null && ofCatalog == null) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_FUNCTION,
                     "there is no function " + name
@@ -85,8 +84,11 @@ if (named == null && ofCatalog == null) {
                     "DISTINCT, *, FILTER and WITHIN GROUP belong to aggregates, and " + name + " is none",
                     call.position());
         }
-        if (ofCatalog != null) { checkCount(call, ofCatalog.signature()); return new Scalar.Call(ofCatalog, expressions.bindAll(call.arguments())); }
-checkCount(call, named.signature());
+        if (ofCatalog != null) {
+            checkCount(call, ofCatalog.signature());
+            return new Scalar.Call(ofCatalog, expressions.bindAll(call.arguments()));
+        }
+        checkCount(call, named.signature());
         if (binding.options().dialect().has(Meaning.POSTGRESQL_METADATA) && name.equalsIgnoreCase("VERSION")) {
             return new Scalar.Constant(ServerFacts.POSTGRESQL_VERSION);
         }
@@ -131,7 +133,9 @@ checkCount(call, named.signature());
         if (kind.movesSequence()) {
             binding.sideEffects().add(SideEffect.MOVES_SEQUENCE);
         }
-        return new Scalar.Call(new SequenceFunction(kind, binding.catalog()), call.arguments().stream().map(expressions.ofCatalog()::name).toList());
+        return new Scalar.Call(
+                new SequenceFunction(kind, binding.catalog()),
+                call.arguments().stream().map(expressions.ofCatalog()::name).toList());
     }
 
     /** Returns the end of a message that names the nearest function, or an empty text if none is near. */

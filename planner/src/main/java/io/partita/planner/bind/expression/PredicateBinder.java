@@ -240,7 +240,8 @@ final class PredicateBinder {
     private Scalar in(Expression.InCollection in) {
         // A cast to an array type converts no element. As candidates, they are compared by the type of the operand.
         Expression uncast = in.collection() instanceof Expression.Cast cast
-                        && TypeNames.ofCast(cast.type().name()) == SqlType.LIST && cast.type().element().map(CatalogOperands::form).isEmpty()
+                        && TypeNames.ofCast(cast.type().name()) == SqlType.LIST
+                        && cast.type().element().map(CatalogOperands::form).isEmpty()
                 ? cast.operand()
                 : in.collection();
         if (expressions.orArray(uncast) instanceof Expression.ListLiteral list) {

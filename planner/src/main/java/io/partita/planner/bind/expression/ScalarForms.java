@@ -1,6 +1,5 @@
 package io.partita.planner.bind.expression;
 
-import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.ArrayOperator;
@@ -18,6 +17,7 @@ import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.WindowFunction;
 import io.partita.planner.model.function.LibraryFunction;
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -65,8 +65,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
             return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
-        } else if (function instanceof CatalogFunction ofCatalog && !ofCatalog.form().equals(ValueForm.NONE)) { return ofCatalog.form();
-} else if (function instanceof EnumFunction ofEnum) {
+        } else if (function instanceof CatalogFunction ofCatalog
+                && !ofCatalog.form().equals(ValueForm.NONE)) {
+            return ofCatalog.form();
+        } else if (function instanceof EnumFunction ofEnum) {
             return ofEnum.kind() == EnumFunction.Kind.ORDER
                     ? ValueForm.NONE
                     : ofEnum.resultType() == SqlType.LIST

@@ -113,7 +113,8 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
         SqlType type = isElement(array)
                 ? expressions.types().of(array)
                 : expressions.documents().elementType(array);
-        return ArrayOperator.ELEMENT.of(array, DocumentOperands.name(type), expressions.ofCatalog().place(array, place));
+        return ArrayOperator.ELEMENT.of(
+                array, DocumentOperands.name(type), expressions.ofCatalog().place(array, place));
     }
 
     private static boolean isElement(Scalar value) {

@@ -1,19 +1,20 @@
 package io.partita.planner.bind.query;
 
-import io.partita.planner.model.type.ValueOrigin;
-import io.partita.planner.model.system.CatalogFunction;
-import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.bind.context.Binding;
-import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.bind.bound.BoundStatement;
-import java.util.List;
-import java.util.ArrayList;
-import io.partita.planner.model.type.SqlType;
 import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.bound.BoundStatement;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.system.CatalogFunction;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
+import java.util.ArrayList;
+import java.util.List;
+
 /** Turns the columns of a {@link CatalogForm} into text, where the rows leave the statement. */
 public final class CatalogResults {
     private CatalogResults() {}
@@ -33,7 +34,9 @@ public final class CatalogResults {
         if (bound instanceof BoundStatement.Related related) {
             return related.query().columns();
         }
-        return bound instanceof BoundStatement.Queried queried ? queried.query().columns() : ((Plan.Reading) ((BoundStatement.Planned) bound).plan()).columns();
+        return bound instanceof BoundStatement.Queried queried
+                ? queried.query().columns()
+                : ((Plan.Reading) ((BoundStatement.Planned) bound).plan()).columns();
     }
 
     private static Plan shown(Plan.Reading plan, SqlCatalog catalog) {
@@ -44,12 +47,18 @@ public final class CatalogResults {
             outputs.add(form == null ? value : CatalogFunction.text(value, form, catalog));
         }
         RowNode root = plan.root() instanceof RowNode.WithSubqueries with
-                ? new RowNode.WithSubqueries(new RowNode.Compute(with.input(), outputs), with.subqueries(), with.fallback())
+                ? new RowNode.WithSubqueries(
+                        new RowNode.Compute(with.input(), outputs), with.subqueries(), with.fallback())
                 : new RowNode.Compute(plan.root(), outputs);
         List<ColumnDescription> columns = plan.columns().stream()
-                .map(column -> column.form().catalog() == null ? column : new ColumnDescription(column.label(), SqlType.STRING, null, null).withOrigin(column.form().catalog() == CatalogForm.VECTOR ? ValueOrigin.VECTOR_TEXT : ValueOrigin.UNKNOWN))
+                .map(column -> column.form().catalog() == null
+                        ? column
+                        : new ColumnDescription(column.label(), SqlType.STRING, null, null)
+                                .withOrigin(
+                                        column.form().catalog() == CatalogForm.VECTOR
+                                                ? ValueOrigin.VECTOR_TEXT
+                                                : ValueOrigin.UNKNOWN))
                 .toList();
         return new Plan.Reading(root, columns, plan.hasOtherAttributes());
     }
 }
-

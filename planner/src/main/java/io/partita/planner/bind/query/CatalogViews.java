@@ -1,7 +1,5 @@
 package io.partita.planner.bind.query;
 
-import io.partita.planner.model.system.SystemCatalog;
-import io.partita.planner.model.system.CatalogView;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.bound.BoundRelation;
@@ -9,12 +7,11 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.system.CatalogView;
+import io.partita.planner.model.system.SystemCatalog;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the views of {@code information_schema} and {@code pg_catalog}. */
@@ -32,10 +29,12 @@ final class CatalogViews {
     static @Nullable CatalogView find(Relation.TableReference reference) {
         String first = reference.table().text();
         if (reference.index().isEmpty()) {
-return !first.regionMatches(true, 0, CatalogView.PREFIX, 0, CatalogView.PREFIX.length()) ? null : SystemCatalog.views().stream()
-                    .filter(view ->  view.name().equalsIgnoreCase(first))
-                    .findFirst()
-                    .orElse(null);
+            return !first.regionMatches(true, 0, CatalogView.PREFIX, 0, CatalogView.PREFIX.length())
+                    ? null
+                    : SystemCatalog.views().stream()
+                            .filter(view -> view.name().equalsIgnoreCase(first))
+                            .findFirst()
+                            .orElse(null);
         }
         List<CatalogView> views = SystemCatalog.views().stream()
                 .filter(view -> view.namespace().text().equalsIgnoreCase(first))
@@ -49,8 +48,9 @@ return !first.regionMatches(true, 0, CatalogView.PREFIX, 0, CatalogView.PREFIX.l
                 .findFirst()
                 .orElseThrow(() -> new QueryException(
                         QueryErrorCode.UNKNOWN_TABLE,
-                        views.get(0).namespace().text() + " has no view " + name.text() + "; pg_class lists its views, and SHOW and JDBC's DatabaseMetaData tell the rest",
-name.position()));
+                        views.get(0).namespace().text() + " has no view " + name.text()
+                                + "; pg_class lists its views, and SHOW and JDBC's DatabaseMetaData tell the rest",
+                        name.position()));
     }
 
     /** A table or view of the user hides a view of the catalog that is named without its schema. */
@@ -60,7 +60,9 @@ name.position()));
                         || RelationLookup.find(reference.table(), binding.catalog()) == null)
                 .map(view -> new BoundRelation.Query(
                         new BoundRelation.Planned(
-                                new RowNode.Catalog(view, null), view.descriptions().size(), ROWS),
+                                new RowNode.Catalog(view, null),
+                                view.descriptions().size(),
+                                ROWS),
                         view.descriptions()));
     }
 }

@@ -209,7 +209,10 @@ final class LateralBinder {
         List<ColumnDescription> columns = new ArrayList<>();
         List<Scalar> outputs = new ArrayList<>();
         for (ColumnDescription column : source.columns()) {
-            outputs.add(typed(source, columns.size(), element(columns.size(), source.columns().size())));
+            outputs.add(typed(
+                    source,
+                    columns.size(),
+                    element(columns.size(), source.columns().size())));
             columns.add(column.label().isEmpty() ? column.as(name) : column);
         }
         if (function.ordinality()) {
@@ -232,15 +235,19 @@ final class LateralBinder {
         return () -> new BoundRelation.Unnested(left.get(), source.collection(), isOuter, outputs);
     }
 
-/** One of the values of a made row. */
-private static Scalar element(int place, int width) {
-return width == 1 ? BoundRelation.Unnested.ELEMENT : nullWithoutRow(ScalarFunctions.STEP.of(BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place))));
-}
+    /** One of the values of a made row. */
+    private static Scalar element(int place, int width) {
+        return width == 1
+                ? BoundRelation.Unnested.ELEMENT
+                : nullWithoutRow(ScalarFunctions.STEP.of(
+                        BoundRelation.Unnested.ELEMENT, new Scalar.Constant(AttributeValue.of(place))));
+    }
 
-private Scalar typed(ElementSource source, int place, Scalar value) {
-if (source.collection() instanceof Scalar.Call call && call.function().symbol().equals("GENERATE_SUBSCRIPTS")) {
-return expressions.ofCatalog().subscript(call, value);
-}
+    private Scalar typed(ElementSource source, int place, Scalar value) {
+        if (source.collection() instanceof Scalar.Call call
+                && call.function().symbol().equals("GENERATE_SUBSCRIPTS")) {
+            return expressions.ofCatalog().subscript(call, value);
+        }
         return source.columns().get(place).type() == SqlType.JSON
                 ? expressions.documents().result(value)
                 : value;
@@ -254,28 +261,32 @@ return expressions.ofCatalog().subscript(call, value);
                 .forEach(item -> collect(((Query.Output) item).expression(), calls));
         if (calls.isEmpty()) {
             return from;
-}
-List<ElementSource> sources = calls.stream().map(this::ofOneColumn).toList();
-List<Scalar> outputs = new ArrayList<>();
-for (int i = 0; i < calls.size(); i++) {
-ElementSource source = sources.get(i);
-FromSource hidden = new FromSource.OfColumns(unnamed(calls.get(i).position()), List.of(source.columns().get(0).as("")), List.of(), null);
-scope.add(hidden);
-scope.makesRows(calls.get(i), hidden);
-outputs.add(typed(source, 0, element(i, calls.size())));
-}
-List<Scalar> lists = sources.stream().map(ElementSource::collection).toList();
-Scalar rows = lists.size() == 1 ? lists.get(0) : new Scalar.Call(RowFunction.ZIP, lists);
-return () -> new BoundRelation.Unnested(from.get(), rows, false, outputs);
-}
+        }
+        List<ElementSource> sources = calls.stream().map(this::ofOneColumn).toList();
+        List<Scalar> outputs = new ArrayList<>();
+        for (int i = 0; i < calls.size(); i++) {
+            ElementSource source = sources.get(i);
+            FromSource hidden = new FromSource.OfColumns(
+                    unnamed(calls.get(i).position()),
+                    List.of(source.columns().get(0).as("")),
+                    List.of(),
+                    null);
+            scope.add(hidden);
+            scope.makesRows(calls.get(i), hidden);
+            outputs.add(typed(source, 0, element(i, calls.size())));
+        }
+        List<Scalar> lists = sources.stream().map(ElementSource::collection).toList();
+        Scalar rows = lists.size() == 1 ? lists.get(0) : new Scalar.Call(RowFunction.ZIP, lists);
+        return () -> new BoundRelation.Unnested(from.get(), rows, false, outputs);
+    }
 
-private ElementSource ofOneColumn(FunctionCall call) {
-ElementSource source = elements(call);
-if (source.columns().size() > 1) {
-throw BindingRefusals.invalid("this function makes several columns; write it in FROM", call.position());
-}
-return source;
-}
+    private ElementSource ofOneColumn(FunctionCall call) {
+        ElementSource source = elements(call);
+        if (source.columns().size() > 1) {
+            throw BindingRefusals.invalid("this function makes several columns; write it in FROM", call.position());
+        }
+        return source;
+    }
 
     private static void collect(Expression expression, List<FunctionCall> calls) {
         if (expression instanceof FunctionCall call
@@ -299,9 +310,10 @@ return source;
         if (function != null) {
             return new ElementSource(expressions.rows(function.rows(), call), function.columns());
         } else if (!GeneratedSeries.makesRows(call.name().text())) {
-Scalar value = expressions.bind(call);
-return new ElementSource(ScalarFunctions.LIST.of(value), List.of(expressions.types().describe("", value)));
-} else if (call.name().text().equalsIgnoreCase("UNNEST") && written.size() > 1) {
+            Scalar value = expressions.bind(call);
+            return new ElementSource(
+                    ScalarFunctions.LIST.of(value), List.of(expressions.types().describe("", value)));
+        } else if (call.name().text().equalsIgnoreCase("UNNEST") && written.size() > 1) {
             written.forEach(array -> binding.parameters().expect(array, SqlType.LIST, null));
             List<Scalar> arrays = expressions.bindAll(written).stream()
                     .map(expressions.documents()::flat)

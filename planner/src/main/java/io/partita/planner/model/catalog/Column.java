@@ -1,9 +1,9 @@
 package io.partita.planner.model.catalog;
 
-import io.partita.planner.model.type.ColumnDescription;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.Declarations;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
@@ -43,16 +43,22 @@ public record Column(
     }
 
     /** The column of a view that a computed value makes. */
-public static Column ofView(ColumnDescription value) {
-SqlType type = value.inItsForm().type();
-SqlType element = value.form().element();
-return new Column(value.label(), type, element == null ? type.sqlName() : DeclaredType.array(element.sqlName(), true), Origin.VIEW);
-}
+    public static Column ofView(ColumnDescription value) {
+        SqlType type = value.inItsForm().type();
+        SqlType element = value.form().element();
+        return new Column(
+                value.label(),
+                type,
+                element == null ? type.sqlName() : DeclaredType.array(element.sqlName(), true),
+                Origin.VIEW);
+    }
 
-/** The same type without the rules of its table. */
-public Column inView(String label) { return new Column(label, type, declaredType, Origin.VIEW, false, null, userType, null); }
+    /** The same type without the rules of its table. */
+    public Column inView(String label) {
+        return new Column(label, type, declaredType, Origin.VIEW, false, null, userType, null);
+    }
 
-/** Whether it is a map or a list that is meant to hold sets and binaries too, unlike a JSON column. */
+    /** Whether it is a map or a list that is meant to hold sets and binaries too, unlike a JSON column. */
     public boolean isDocument() {
         return (type == SqlType.MAP || type == SqlType.LIST) && !declaredType.startsWith("JSON");
     }

@@ -43,7 +43,7 @@ public final class TableSamples {
 
     private static final long WHOLE_MILLIS = 1_000;
     private static final long PARTIAL_MILLIS = 600_000;
-private static final long LISTED_MILLIS = 60_000;
+    private static final long LISTED_MILLIS = 60_000;
 
     /** How many items {@link #recent} may read of one table ahead of time, in each period of {@link #PARTIAL_MILLIS}. */
     private static final int EARLY_ITEMS = 5_000;
@@ -88,7 +88,7 @@ private static final long LISTED_MILLIS = 60_000;
         final AtomicBoolean isRefreshing = new AtomicBoolean();
         volatile @Nullable Sample sample;
         volatile boolean wasWritten;
-volatile long listedUntil;
+        volatile long listedUntil;
 
         /** By attribute. They take time and memory, so samples have them only after a statement has asked for one. */
         volatile Map<String, ValueShape> shapes = Map.of();
@@ -285,17 +285,21 @@ volatile long listedUntil;
     }
 
     /** As {@link #list}, for callers that ask for all tables again and again. It reads only those that this process has written, or has not listed lately. */
-public List<SqlTable> listSparingly(List<SqlTable> tables) {
-long now = clock.millis();
-List<SqlTable> due = tables.stream().filter(table -> slot(table).wasWritten || slot(table).listedUntil <= now).toList();
-list(due, false).forEach(listed -> slot(listed.table()).listedUntil = now + LISTED_MILLIS);
-return tables.stream().map(table -> {
-Sample known = slot(table).sample;
-return known == null ? describe(table) : TableColumns.withSampled(table, known.types());
-}).toList();
-}
+    public List<SqlTable> listSparingly(List<SqlTable> tables) {
+        long now = clock.millis();
+        List<SqlTable> due = tables.stream()
+                .filter(table -> slot(table).wasWritten || slot(table).listedUntil <= now)
+                .toList();
+        list(due, false).forEach(listed -> slot(listed.table()).listedUntil = now + LISTED_MILLIS);
+        return tables.stream()
+                .map(table -> {
+                    Sample known = slot(table).sample;
+                    return known == null ? describe(table) : TableColumns.withSampled(table, known.types());
+                })
+                .toList();
+    }
 
-private static Listed listed(SqlTable table, Sample sample) {
+    private static Listed listed(SqlTable table, Sample sample) {
         return new Listed(
                 TableColumns.withSampled(table, sample.types()),
                 sample.extent() == Extent.DENIED && sample.types().isEmpty());

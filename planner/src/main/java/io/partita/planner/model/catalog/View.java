@@ -66,9 +66,11 @@ public record View(
     }
 
     /** Its query without the mark of its dialect. */
-public String writtenQuery() { return query.startsWith(POSTGRESQL) ? query.substring(POSTGRESQL.length()) : query; }
+    public String writtenQuery() {
+        return query.startsWith(POSTGRESQL) ? query.substring(POSTGRESQL.length()) : query;
+    }
 
-/** The CREATE VIEW statement, without a semicolon. */
+    /** The CREATE VIEW statement, without a semicolon. */
     public String statement() {
         String names = columns.isEmpty()
                 ? ""

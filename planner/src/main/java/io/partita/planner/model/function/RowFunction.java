@@ -1,8 +1,8 @@
 package io.partita.planner.model.function;
 
-import io.partita.parser.StatementParser;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.parser.StatementParser;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
@@ -54,10 +54,15 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
                                     .mapToObj(AttributeValue::of),
                             column("", SqlType.INTEGER)),
                     of("_PG_EXPANDARRAY(list LIST)", RowFunction::numbered, column("", SqlType.MAP)),
-of("PG_GET_KEYWORDS()", in -> StatementParser.reservedWords().stream().sorted().map(word -> AttributeValue.of(word.toLowerCase(Locale.ROOT))), column("word", SqlType.STRING)),
-// No table is a partition of another.
-of("PG_PARTITION_ANCESTORS(relation ANY)", in -> Stream.empty(), column("relid", SqlType.BIGINT)),
-ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
+                    of(
+                            "PG_GET_KEYWORDS()",
+                            in -> StatementParser.reservedWords().stream()
+                                    .sorted()
+                                    .map(word -> AttributeValue.of(word.toLowerCase(Locale.ROOT))),
+                            column("word", SqlType.STRING)),
+                    // No table is a partition of another.
+                    of("PG_PARTITION_ANCESTORS(relation ANY)", in -> Stream.empty(), column("relid", SqlType.BIGINT)),
+                    ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
                     ofList(
                             "REGEXP_MATCHES",
                             "REGEXP_ALL_MATCHES",
@@ -92,12 +97,14 @@ ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
     }
 
     /** Each element as x, with its place from 1 as n. */
-private static Stream<AttributeValue> numbered(Inputs in) {
-List<AttributeValue> elements = in.elements(0);
-return IntStream.range(0, elements.size()).mapToObj(place -> AttributeValue.of(Map.of("x", elements.get(place), "n", AttributeValue.of(place + 1))));
-}
+    private static Stream<AttributeValue> numbered(Inputs in) {
+        List<AttributeValue> elements = in.elements(0);
+        return IntStream.range(0, elements.size())
+                .mapToObj(place ->
+                        AttributeValue.of(Map.of("x", elements.get(place), "n", AttributeValue.of(place + 1))));
+    }
 
-private static Stream<AttributeValue> entries(Inputs in, UnaryOperator<AttributeValue> shown) {
+    private static Stream<AttributeValue> entries(Inputs in, UnaryOperator<AttributeValue> shown) {
         MapValue object = JsonMembers.object(in.value(0));
         return Jsonb.keys(object).stream()
                 .map(key -> AttributeValue.of(List.of(

@@ -1,9 +1,9 @@
 package io.partita.planner.model.plan;
 
-import io.partita.planner.model.system.CatalogView;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.system.CatalogView;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -40,7 +40,7 @@ public final class Execution extends CallLimit {
     private Set<Object> dismissed = Set.of();
 
     private @Nullable Execution parent;
-private @Nullable Object catalogState;
+    private @Nullable Object catalogState;
     private volatile boolean cancelled;
     private volatile boolean isOnTrial;
     private volatile @Nullable AdvisoryLocks advisoryLocks;
@@ -116,12 +116,14 @@ private @Nullable Object catalogState;
     }
 
     /** The state of the catalog that all parts of the statement read. The first caller creates it. */
-public synchronized <T> T catalogState(Class<T> type, Supplier<T> create) {
-if (catalogState == null) { catalogState = create.get(); }
-return type.cast(catalogState);
-}
+    public synchronized <T> T catalogState(Class<T> type, Supplier<T> create) {
+        if (catalogState == null) {
+            catalogState = create.get();
+        }
+        return type.cast(catalogState);
+    }
 
-/** Names the holder of the advisory locks that the statement takes. */
+    /** Names the holder of the advisory locks that the statement takes. */
     public void holdLocksIn(AdvisoryLocks holder) {
         advisoryLocks = holder;
     }

@@ -1,23 +1,24 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.type.SqlType;
 import io.partita.engine.api.item.AttributeValue;
-import java.util.Optional;
-import io.partita.planner.model.type.ValueForm;
-import io.partita.planner.model.expression.Row;
-import io.partita.planner.model.function.Signature;
-import java.util.Objects;
-import java.util.Locale;
-import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.expression.ScalarFunction;
-import org.jspecify.annotations.Nullable;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.function.Signature;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** A function that reads the catalog. It gives NULL if its first argument is NULL. */
 public record CatalogFunction(Definition definition, SqlCatalog catalog) implements ScalarFunction {
     /** What a function takes and gives. Its body returns null, a text, a number, a truth value, a list, or an Optional of one. */
@@ -42,7 +43,8 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
     /** Whether a scalar has one value throughout an execution. */
     public static boolean isStable(Scalar scalar) {
         return scalar instanceof Scalar.Call call
-                ? (call.function().isDeterministic() || call.function() instanceof CatalogFunction) && call.operands().stream().allMatch(CatalogFunction::isStable)
+                ? (call.function().isDeterministic() || call.function() instanceof CatalogFunction)
+                        && call.operands().stream().allMatch(CatalogFunction::isStable)
                 : scalar.isConstant();
     }
 
@@ -77,7 +79,10 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
 
     @Override
     public AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        List<AttributeValue> values = operands.stream().map(operand -> Objects.requireNonNullElse(operand.evaluate(row, arguments), AttributeValue.nullValue())).toList();
+        List<AttributeValue> values = operands.stream()
+                .map(operand ->
+                        Objects.requireNonNullElse(operand.evaluate(row, arguments), AttributeValue.nullValue()))
+                .toList();
         if (!values.isEmpty() && !Truth.isKnown(values.get(0))) {
             return AttributeValue.nullValue();
         }
@@ -98,7 +103,11 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
 
         /** Returns -1 for NULL, which is no OID, column or length. */
         long number(int place) {
-            return has(place) ? ((AttributeValue.NumberValue) as(place, SqlType.BIGINT)).value().longValue() : -1;
+            return has(place)
+                    ? ((AttributeValue.NumberValue) as(place, SqlType.BIGINT))
+                            .value()
+                            .longValue()
+                    : -1;
         }
 
         boolean flag(int place) {
@@ -107,7 +116,10 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
 
         /** An OID that is given as a number or as a name. */
         long oid(int place, CatalogForm form) {
-            return values.get(place) instanceof AttributeValue.StringValue name && !name.value().matches("[0-9]+") ? objects.names().require(form, name.value()) : number(place);
+            return values.get(place) instanceof AttributeValue.StringValue name
+                            && !name.value().matches("[0-9]+")
+                    ? objects.names().require(form, name.value())
+                    : number(place);
         }
 
         /** The relation that the first argument means, if it is of this kind. */

@@ -1,24 +1,24 @@
 package io.partita.planner.model.system;
 
-import java.util.function.BiFunction;
-import io.partita.planner.model.type.SqlType;
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.partita.planner.model.type.ValueForm;
-import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.function.Signature;
-import java.util.function.Function;
-import io.partita.planner.model.error.QueryException;
-import java.util.stream.Collectors;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.expression.Spread;
-import java.util.Map;
 import io.partita.parser.syntax.Identifier;
-import java.util.List;
-import io.partita.planner.model.type.ValueJson;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.function.Signature;
+import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.system.CatalogFunction.Call;
 import io.partita.planner.model.system.CatalogFunction.Definition;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.ValueJson;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The functions of {@code pg_catalog} that clients use to describe objects. */
 final class CatalogFunctions {
@@ -27,55 +27,133 @@ final class CatalogFunctions {
 
     static final Map<String, Definition> BY_NAME = Stream.of(conversions(), definitions(), facts(), ofAbsentObjects())
             .flatMap(functions -> functions)
-            .collect(Collectors.toUnmodifiableMap(function -> function.signature().name(), function -> function));
+            .collect(Collectors.toUnmodifiableMap(
+                    function -> function.signature().name(), function -> function));
 
     private CatalogFunctions() {}
 
     private static Stream<Definition> conversions() {
-        Stream<Definition> ofOids = Stream.of(CatalogForm.values()).filter(form -> form != CatalogForm.VECTOR).flatMap(form -> Stream.of(
-                of(form + "(object ANY) BIGINT", form.form(), call -> call.oid(0, form)),
-                of("TO_" + form + "(name STRING) BIGINT", form.form(), call -> call.objects().names().find(form, call.text(0))),
-                of(form + "OUT(oid NUMBER) STRING", call -> call.objects().names().text(form, call.number(0)))));
-        return Stream.concat(ofOids, Stream.of(
-                of("VECTOROUT(vector LIST) STRING", call -> Spread.elements(call.values().get(0)).stream().map(ValueJson::of).collect(Collectors.joining(" "))),
-                of("PARSE_IDENT(name STRING) LIST", TEXTS, CatalogFunctions::nameParts),
-                of("PG_SIZE_PRETTY(bytes NUMBER) STRING", call -> size(call.number(0))),
-                of("PG_ENCODING_TO_CHAR(encoding NUMBER) STRING", call -> call.number(0) == DatabaseViews.UTF8 ? "UTF8" : "")));
+        Stream<Definition> ofOids = Stream.of(CatalogForm.values())
+                .filter(form -> form != CatalogForm.VECTOR)
+                .flatMap(form -> Stream.of(
+                        of(form + "(object ANY) BIGINT", form.form(), call -> call.oid(0, form)),
+                        of(
+                                "TO_" + form + "(name STRING) BIGINT",
+                                form.form(),
+                                call -> call.objects().names().find(form, call.text(0))),
+                        of(
+                                form + "OUT(oid NUMBER) STRING",
+                                call -> call.objects().names().text(form, call.number(0)))));
+        return Stream.concat(
+                ofOids,
+                Stream.of(
+                        of(
+                                "VECTOROUT(vector LIST) STRING",
+                                call -> Spread.elements(call.values().get(0)).stream()
+                                        .map(ValueJson::of)
+                                        .collect(Collectors.joining(" "))),
+                        of("PARSE_IDENT(name STRING) LIST", TEXTS, CatalogFunctions::nameParts),
+                        of("PG_SIZE_PRETTY(bytes NUMBER) STRING", call -> size(call.number(0))),
+                        of(
+                                "PG_ENCODING_TO_CHAR(encoding NUMBER) STRING",
+                                call -> call.number(0) == DatabaseViews.UTF8 ? "UTF8" : "")));
     }
 
     private static Stream<Definition> definitions() {
         return Stream.of(
-                of("FORMAT_TYPE(type NUMBER, modifier NUMBER) STRING", call -> call.objects().type(call.number(0)).map(type -> type.text((int) call.number(1))).orElse(call.number(0) == 0 ? "-" : "???")),
-                of("PG_GET_EXPR(expression STRING, relation NUMBER [, pretty BOOLEAN]) STRING", call -> PgText.expression(call.text(0), call.flag(2))),
-                of("PG_GET_INDEXDEF(index NUMBER [, column NUMBER, pretty BOOLEAN]) STRING", call -> call.relation(PgIndex.class).map(index -> call.number(1) > 0 ? index.part(call.number(1)) : index.definition(call.flag(2)))),
-                of("PG_GET_CONSTRAINTDEF(constraint NUMBER [, pretty BOOLEAN]) STRING", call -> Optional.ofNullable(call.objects().constraints().get(call.number(0))).map(constraint -> constraint.definition(call.flag(1)))),
-                of("PG_GET_VIEWDEF(view ANY [, pretty ANY]) STRING", call -> call.relation(PgRelation.OfView.class).map(found -> " " + found.view().writtenQuery() + ";")),
+                of(
+                        "FORMAT_TYPE(type NUMBER, modifier NUMBER) STRING",
+                        call -> call.objects()
+                                .type(call.number(0))
+                                .map(type -> type.text((int) call.number(1)))
+                                .orElse(call.number(0) == 0 ? "-" : "???")),
+                of(
+                        "PG_GET_EXPR(expression STRING, relation NUMBER [, pretty BOOLEAN]) STRING",
+                        call -> PgText.expression(call.text(0), call.flag(2))),
+                of(
+                        "PG_GET_INDEXDEF(index NUMBER [, column NUMBER, pretty BOOLEAN]) STRING",
+                        call -> call.relation(PgIndex.class)
+                                .map(index -> call.number(1) > 0
+                                        ? index.part(call.number(1))
+                                        : index.definition(call.flag(2)))),
+                of(
+                        "PG_GET_CONSTRAINTDEF(constraint NUMBER [, pretty BOOLEAN]) STRING",
+                        call -> Optional.ofNullable(call.objects().constraints().get(call.number(0)))
+                                .map(constraint -> constraint.definition(call.flag(1)))),
+                of(
+                        "PG_GET_VIEWDEF(view ANY [, pretty ANY]) STRING",
+                        call -> call.relation(PgRelation.OfView.class)
+                                .map(found -> " " + found.view().writtenQuery() + ";")),
                 of("PG_GET_SERIAL_SEQUENCE(table STRING, column STRING) STRING", CatalogFunctions::serialSequence),
-                of("OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING", call -> call.has(1) && !call.text(1).equals("pg_class") ? null : comment(call, 0)),
+                of(
+                        "OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING",
+                        call -> call.has(1) && !call.text(1).equals("pg_class") ? null : comment(call, 0)),
                 // Only tables and their columns have comments.
-of("SHOBJ_DESCRIPTION(object NUMBER, catalog STRING) STRING", call -> null),
-of("COL_DESCRIPTION(table NUMBER, column NUMBER) STRING", call -> comment(call, (int) call.number(1))));
+                of("SHOBJ_DESCRIPTION(object NUMBER, catalog STRING) STRING", call -> null),
+                of("COL_DESCRIPTION(table NUMBER, column NUMBER) STRING", call -> comment(call, (int) call.number(1))));
     }
 
     private static Stream<Definition> facts() {
         return Stream.of(
-                of("CURRENT_SCHEMAS(implicit BOOLEAN) LIST", TEXTS, call -> call.flag(0) ? List.of(PgNamespace.PG_CATALOG.text(), PostgresqlSettings.SCHEMA) : List.of(PostgresqlSettings.SCHEMA)),
-                of("PG_GET_USERBYID(role NUMBER) STRING", call -> call.number(0) == Oids.USER ? call.objects().user() : "unknown (OID=" + call.number(0) + ")"),
-                of("PG_TABLE_IS_VISIBLE(relation NUMBER) BOOLEAN", call -> call.relation(PgRelation.class).map(relation -> relation.namespace() != PgNamespace.INFORMATION_SCHEMA)),
-                of("PG_TYPE_IS_VISIBLE(type NUMBER) BOOLEAN", call -> call.objects().type(call.number(0)).map(type -> true)),
-                of("PG_COLLATION_IS_VISIBLE(collation NUMBER) BOOLEAN", call -> call.number(0) == PgType.DEFAULT_COLLATION),
-                of("PG_FUNCTION_IS_VISIBLE(function NUMBER) BOOLEAN", call -> TypeViews.ROUTINES.containsValue(call.number(0))),
-                of("PG_RELATION_IS_PUBLISHABLE(relation ANY) BOOLEAN", call -> call.relation(PgRelation.class).map(relation -> false)),
-                of("PG_RELATION_SIZE(relation ANY) BIGINT", call -> call.relation(PgRelation.class).map(RelationViews::bytes)),
-                of("PG_TABLE_SIZE(relation ANY) BIGINT", call -> call.relation(PgRelation.class).map(RelationViews::bytes)),
-                of("PG_TOTAL_RELATION_SIZE(relation ANY) BIGINT", call -> call.relation(PgRelation.class).map(CatalogFunctions::totalBytes)),
-                of("PG_DATABASE_SIZE(database ANY) BIGINT", call -> isDatabase(call, 0) ? call.objects().all(PgTable.class).mapToLong(CatalogFunctions::totalBytes).sum() : null),
-privilege("TABLE", CatalogFunctions::isRelation), privilege("ANY_COLUMN", CatalogFunctions::isRelation), privilege("SCHEMA", CatalogFunctions::isSchema), privilege("DATABASE", CatalogFunctions::isDatabase));
+                of(
+                        "CURRENT_SCHEMAS(implicit BOOLEAN) LIST",
+                        TEXTS,
+                        call -> call.flag(0)
+                                ? List.of(PgNamespace.PG_CATALOG.text(), PostgresqlSettings.SCHEMA)
+                                : List.of(PostgresqlSettings.SCHEMA)),
+                of(
+                        "PG_GET_USERBYID(role NUMBER) STRING",
+                        call -> call.number(0) == Oids.USER
+                                ? call.objects().user()
+                                : "unknown (OID=" + call.number(0) + ")"),
+                of(
+                        "PG_TABLE_IS_VISIBLE(relation NUMBER) BOOLEAN",
+                        call -> call.relation(PgRelation.class)
+                                .map(relation -> relation.namespace() != PgNamespace.INFORMATION_SCHEMA)),
+                of(
+                        "PG_TYPE_IS_VISIBLE(type NUMBER) BOOLEAN",
+                        call -> call.objects().type(call.number(0)).map(type -> true)),
+                of(
+                        "PG_COLLATION_IS_VISIBLE(collation NUMBER) BOOLEAN",
+                        call -> call.number(0) == PgType.DEFAULT_COLLATION),
+                of(
+                        "PG_FUNCTION_IS_VISIBLE(function NUMBER) BOOLEAN",
+                        call -> TypeViews.ROUTINES.containsValue(call.number(0))),
+                of(
+                        "PG_RELATION_IS_PUBLISHABLE(relation ANY) BOOLEAN",
+                        call -> call.relation(PgRelation.class).map(relation -> false)),
+                of(
+                        "PG_RELATION_SIZE(relation ANY) BIGINT",
+                        call -> call.relation(PgRelation.class).map(RelationViews::bytes)),
+                of(
+                        "PG_TABLE_SIZE(relation ANY) BIGINT",
+                        call -> call.relation(PgRelation.class).map(RelationViews::bytes)),
+                of(
+                        "PG_TOTAL_RELATION_SIZE(relation ANY) BIGINT",
+                        call -> call.relation(PgRelation.class).map(CatalogFunctions::totalBytes)),
+                of(
+                        "PG_DATABASE_SIZE(database ANY) BIGINT",
+                        call -> isDatabase(call, 0)
+                                ? call.objects()
+                                        .all(PgTable.class)
+                                        .mapToLong(CatalogFunctions::totalBytes)
+                                        .sum()
+                                : null),
+                privilege("TABLE", CatalogFunctions::isRelation),
+                privilege("ANY_COLUMN", CatalogFunctions::isRelation),
+                privilege("SCHEMA", CatalogFunctions::isSchema),
+                privilege("DATABASE", CatalogFunctions::isDatabase));
     }
 
     /** No OID is that of a trigger, a rule, a stored function and so on. PostgreSQL gives NULL for such an OID too. */
     private static Stream<Definition> ofAbsentObjects() {
-        return Stream.of("TRIGGERDEF", "RULEDEF", "PARTKEYDEF", "STATISTICSOBJDEF_COLUMNS", "FUNCTION_RESULT", "FUNCTION_ARGUMENTS")
+        return Stream.of(
+                        "TRIGGERDEF",
+                        "RULEDEF",
+                        "PARTKEYDEF",
+                        "STATISTICSOBJDEF_COLUMNS",
+                        "FUNCTION_RESULT",
+                        "FUNCTION_ARGUMENTS")
                 .map(subject -> of("PG_GET_" + subject + "(object NUMBER [, pretty BOOLEAN]) STRING", call -> null));
     }
 
@@ -89,39 +167,64 @@ privilege("TABLE", CatalogFunctions::isRelation), privilege("ANY_COLUMN", Catalo
 
     /** The user owns all that the catalog shows. Policies decide on each request, and a store does not say in advance how. */
     private static Definition privilege(String subject, BiFunction<Call, Integer, Boolean> isShown) {
-        return of("HAS_" + subject + "_PRIVILEGE(userOrObject ANY, objectOrPrivilege ANY [, privilege STRING]) BOOLEAN", call -> {
-            int object = call.values().size() - 2;
-            if (object > 0 && !List.of(call.objects().user(), String.valueOf(Oids.USER)).contains(call.text(0))) {
-                throw new QueryException(QueryErrorCode.UNKNOWN_INDEX, "there is no role " + call.text(0) + "; the only one is CURRENT_USER");
-            }
-            return isShown.apply(call, object);
-});
-}
+        return of(
+                "HAS_" + subject + "_PRIVILEGE(userOrObject ANY, objectOrPrivilege ANY [, privilege STRING]) BOOLEAN",
+                call -> {
+                    int object = call.values().size() - 2;
+                    if (object > 0
+                            && !List.of(call.objects().user(), String.valueOf(Oids.USER))
+                                    .contains(call.text(0))) {
+                        throw new QueryException(
+                                QueryErrorCode.UNKNOWN_INDEX,
+                                "there is no role " + call.text(0) + "; the only one is CURRENT_USER");
+                    }
+                    return isShown.apply(call, object);
+                });
+    }
 
-private static boolean isRelation(Call call, int place) { return call.objects().find(PgRelation.class, call.oid(place, CatalogForm.REGCLASS)).isPresent(); }
+    private static boolean isRelation(Call call, int place) {
+        return call.objects()
+                .find(PgRelation.class, call.oid(place, CatalogForm.REGCLASS))
+                .isPresent();
+    }
 
-private static boolean isSchema(Call call, int place) { return Stream.of(PgNamespace.values()).anyMatch(schema -> schema.oid() == call.oid(place, CatalogForm.REGNAMESPACE)); }
+    private static boolean isSchema(Call call, int place) {
+        return Stream.of(PgNamespace.values())
+                .anyMatch(schema -> schema.oid() == call.oid(place, CatalogForm.REGNAMESPACE));
+    }
 
-private static boolean isDatabase(Call call, int place) { return List.of(PostgresqlSettings.DATABASE, String.valueOf(DatabaseViews.DATABASE_OID)).contains(call.text(place)); }
+    private static boolean isDatabase(Call call, int place) {
+        return List.of(PostgresqlSettings.DATABASE, String.valueOf(DatabaseViews.DATABASE_OID))
+                .contains(call.text(place));
+    }
 
     private static Optional<String> comment(Call call, int column) {
         return call.relation(PgTable.class).map(table -> table.comments().get(column));
     }
 
     private static Optional<String> serialSequence(Call call) {
-        return call.relation(PgTable.class).flatMap(owner -> owner.table().column(call.text(1)).map(owner::sequence)).map(name -> PostgresqlSettings.SCHEMA + "." + PgText.name(name));
+        return call.relation(PgTable.class)
+                .flatMap(owner -> owner.table().column(call.text(1)).map(owner::sequence))
+                .map(name -> PostgresqlSettings.SCHEMA + "." + PgText.name(name));
     }
 
     private static List<String> nameParts(Call call) {
         List<Identifier> parts = PgText.parts(call.text(0));
         if (parts.isEmpty()) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, "'" + call.text(0) + "' is no name; put each of its parts in double quotes");
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE,
+                    "'" + call.text(0) + "' is no name; put each of its parts in double quotes");
         }
         return parts.stream().map(Identifier::text).toList();
     }
 
     private static long totalBytes(PgRelation relation) {
-        return RelationViews.bytes(relation) + (relation instanceof PgTable own ? own.table().description().indexes().values().stream().mapToLong(index -> index.size().bytes()).sum() : 0);
+        return RelationViews.bytes(relation)
+                + (relation instanceof PgTable own
+                        ? own.table().description().indexes().values().stream()
+                                .mapToLong(index -> index.size().bytes())
+                                .sum()
+                        : 0);
     }
 
     /** The next unit is used from ten of it on. */
@@ -135,4 +238,3 @@ private static boolean isDatabase(Call call, int place) { return List.of(Postgre
         return Math.round(amount) + " " + SIZE_UNITS.get(unit);
     }
 }
-

@@ -1,31 +1,32 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.type.SqlType;
-import java.util.stream.Stream;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.model.type.ValueForm;
-import io.partita.planner.model.session.PostgresqlSettings;
-import java.util.ArrayList;
-import io.partita.planner.model.expression.Tuple;
-import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.type.CatalogForm;
-import org.jspecify.annotations.Nullable;
-import java.util.function.BiFunction;
-import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.type.ColumnDescription;
-import java.util.function.Predicate;
-import java.util.Map;
-import java.util.List;
-import java.util.function.Function;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A view of {@code information_schema} or {@code pg_catalog}. It has a row for each object of some kind. */
 public final class CatalogView implements PgRelation {
     /** Begins the name of each view of {@code pg_catalog}. */
-public static final String PREFIX = "pg_";
+    public static final String PREFIX = "pg_";
 
-static final long PG_CLASS = 1259;
+    static final long PG_CLASS = 1259;
 
-/** Clients have these numbers in their code. */
+    /** Clients have these numbers in their code. */
     private static final Map<String, Long> KNOWN_OIDS =
             Map.of("pg_type", 1247L, "pg_proc", 1255L, "pg_class", PG_CLASS, "pg_namespace", 2615L);
 
@@ -44,7 +45,8 @@ static final long PG_CLASS = 1259;
     }
 
     /** A view whose source reads less if a condition gives the value of its key column. Without one, the source gets null. */
-    static <T> Definition<T> keyed(String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
+    static <T> Definition<T> keyed(
+            String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
         return new Definition<>(name, key, source);
     }
 
@@ -114,7 +116,8 @@ static final long PG_CLASS = 1259;
         private final List<ColumnDescription> columns = new ArrayList<>();
         private final List<BiFunction<SchemaObjects, T, ?>> values = new ArrayList<>();
 
-        private Definition(String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
+        private Definition(
+                String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
             this.name = name;
             this.key = key;
             this.source = source;
@@ -154,7 +157,11 @@ static final long PG_CLASS = 1259;
 
         /** Adds columns that are NULL in every row. A LIST is an array of text. */
         Definition<T> nulls(SqlType type, String names) {
-            return add(names, type, type == SqlType.LIST ? ValueForm.NONE.array(SqlType.STRING) : ValueForm.NONE, (objects, row) -> null);
+            return add(
+                    names,
+                    type,
+                    type == SqlType.LIST ? ValueForm.NONE.array(SqlType.STRING) : ValueForm.NONE,
+                    (objects, row) -> null);
         }
 
         /** Adds the three columns by which {@code information_schema} names an object. */

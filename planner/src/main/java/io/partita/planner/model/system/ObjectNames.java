@@ -1,21 +1,22 @@
 package io.partita.planner.model.system;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.parser.syntax.TypeName;
-import io.partita.planner.model.type.TypeNames;
 import io.partita.parser.syntax.Expression;
-import io.partita.planner.model.error.QueryException;
-import java.util.stream.Collectors;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.catalog.NameMatch;
-import org.jspecify.annotations.Nullable;
-import java.util.HashMap;
-import java.util.Map;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.TypeNames;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Converts between the names of objects and their OIDs, for one execution. Safe to share between threads. */
 final class ObjectNames {
     private final SchemaObjects objects;
@@ -30,16 +31,28 @@ final class ObjectNames {
     /** As {@link #find}, but it throws a {@link QueryException} if there is no such object. */
     long require(CatalogForm form, String text) {
         return find(form, text).orElseThrow(() -> switch (form) {
-            case REGCLASS -> new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no relation " + text + "; pg_class lists them, and TO_REGCLASS gives NULL instead");
-            case REGTYPE -> new QueryException(QueryErrorCode.UNKNOWN_INDEX, "there is no type " + text + "; pg_type lists them, and TO_REGTYPE gives NULL instead");
-            case REGPROC -> new QueryException(QueryErrorCode.UNKNOWN_FUNCTION, "pg_proc has no function " + text + "; SHOW FUNCTIONS lists those of Partita");
-            default -> new QueryException(QueryErrorCode.UNKNOWN_INDEX, "there is no schema " + text + "; all tables are in public");
+            case REGCLASS ->
+                new QueryException(
+                        QueryErrorCode.UNKNOWN_TABLE,
+                        "there is no relation " + text + "; pg_class lists them, and TO_REGCLASS gives NULL instead");
+            case REGTYPE ->
+                new QueryException(
+                        QueryErrorCode.UNKNOWN_INDEX,
+                        "there is no type " + text + "; pg_type lists them, and TO_REGTYPE gives NULL instead");
+            case REGPROC ->
+                new QueryException(
+                        QueryErrorCode.UNKNOWN_FUNCTION,
+                        "pg_proc has no function " + text + "; SHOW FUNCTIONS lists those of Partita");
+            default ->
+                new QueryException(
+                        QueryErrorCode.UNKNOWN_INDEX, "there is no schema " + text + "; all tables are in public");
         });
     }
 
     /** The OID of the object that a name means, which may have quotes and a schema. */
     synchronized Optional<Long> find(CatalogForm form, String text) {
-        return Optional.ofNullable(found.computeIfAbsent(Map.entry(form, text), key -> search(form, text).orElse(null)));
+        return Optional.ofNullable(found.computeIfAbsent(
+                Map.entry(form, text), key -> search(form, text).orElse(null)));
     }
 
     private Optional<Long> search(CatalogForm form, String text) {
@@ -53,7 +66,11 @@ final class ObjectNames {
         return switch (form) {
             case REGCLASS -> relation(parts.size() == 1 ? null : parts.get(0).text(), name);
             case REGPROC -> Optional.ofNullable(TypeViews.ROUTINES.get(name.text()));
-            default -> Stream.of(PgNamespace.values()).filter(schema -> schema.text().equals(name.text())).map(PgNamespace::oid).findFirst();
+            default ->
+                Stream.of(PgNamespace.values())
+                        .filter(schema -> schema.text().equals(name.text()))
+                        .map(PgNamespace::oid)
+                        .findFirst();
         };
     }
 
@@ -62,9 +79,17 @@ final class ObjectNames {
         // An index may have the name of a table, and the table then goes first.
         Map<String, PgRelation> named = objects.all(PgRelation.class)
                 .filter(relation -> relation.name().equalsIgnoreCase(name.text()))
-                .filter(relation -> schema == null ? relation.namespace() != PgNamespace.INFORMATION_SCHEMA : relation.namespace().text().equals(schema))
-                .collect(Collectors.toMap(PgRelation::name, relation -> relation, (first, later) -> later instanceof PgTable || later instanceof PgRelation.OfView ? later : first));
-        return Optional.ofNullable(NameMatch.of(name, named.keySet()).found()).map(named::get).map(PgRelation::oid);
+                .filter(relation -> schema == null
+                        ? relation.namespace() != PgNamespace.INFORMATION_SCHEMA
+                        : relation.namespace().text().equals(schema))
+                .collect(Collectors.toMap(
+                        PgRelation::name,
+                        relation -> relation,
+                        (first, later) ->
+                                later instanceof PgTable || later instanceof PgRelation.OfView ? later : first));
+        return Optional.ofNullable(NameMatch.of(name, named.keySet()).found())
+                .map(named::get)
+                .map(PgRelation::oid);
     }
 
     private Optional<PgType> type(String text) {
@@ -74,7 +99,9 @@ final class ObjectNames {
                 return exact;
             }
             TypeName single = cast.type().element().orElse(cast.type());
-            return (TypeNames.find(single.name()) == null ? typeCalled(single.identifier().text()) : Optional.of(PgType.declared(single.name())))
+            return (TypeNames.find(single.name()) == null
+                            ? typeCalled(single.identifier().text())
+                            : Optional.of(PgType.declared(single.name())))
                     .map(type -> cast.type().element().isPresent() ? type.array() : type);
         } catch (QueryException noName) {
             return Optional.empty();
@@ -88,10 +115,22 @@ final class ObjectNames {
     /** The name of an object, or its number if there is no such object. */
     String text(CatalogForm form, long oid) {
         Optional<String> name = switch (form) {
-            case REGCLASS -> objects.find(PgRelation.class, oid).map(relation -> relation instanceof CatalogView view && !view.isOnSearchPath() ? view.text() : PgText.name(relation.name()));
+            case REGCLASS ->
+                objects.find(PgRelation.class, oid)
+                        .map(relation -> relation instanceof CatalogView view && !view.isOnSearchPath()
+                                ? view.text()
+                                : PgText.name(relation.name()));
             case REGTYPE -> objects.type(oid).map(type -> type.text(-1));
-            case REGPROC -> TypeViews.ROUTINES.entrySet().stream().filter(routine -> routine.getValue() == oid).map(Map.Entry::getKey).findFirst();
-            default -> Stream.of(PgNamespace.values()).filter(schema -> schema.oid() == oid).map(PgNamespace::text).findFirst();
+            case REGPROC ->
+                TypeViews.ROUTINES.entrySet().stream()
+                        .filter(routine -> routine.getValue() == oid)
+                        .map(Map.Entry::getKey)
+                        .findFirst();
+            default ->
+                Stream.of(PgNamespace.values())
+                        .filter(schema -> schema.oid() == oid)
+                        .map(PgNamespace::text)
+                        .findFirst();
         };
         return name.orElse(oid == 0 ? "-" : String.valueOf(oid));
     }

@@ -1,9 +1,10 @@
 package io.partita.planner.model.system;
 
-import java.util.HashSet;
-import java.util.zip.CRC32C;
-import java.util.Set;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.zip.CRC32C;
+
 /**
  * Numbers the objects of one kind. An OID is a hash of the name, so all nodes and sessions agree on it without a stored counter.
  * Of two names with the same hash, the later one gets the next free number.

@@ -1,15 +1,17 @@
 package io.partita.planner.model.system;
 
-import java.util.stream.Stream;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import io.partita.planner.model.catalog.Column;
 import io.partita.engine.api.table.ColumnDefault;
+import io.partita.planner.model.catalog.Column;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A column of a relation, with its place from 1. */
 record PgAttribute(PgRelation relation, int number, Column column) {
     static Stream<PgAttribute> of(PgRelation relation, List<Column> columns) {
-        return IntStream.range(0, columns.size()).mapToObj(place -> new PgAttribute(relation, place + 1, columns.get(place)));
+        return IntStream.range(0, columns.size())
+                .mapToObj(place -> new PgAttribute(relation, place + 1, columns.get(place)));
     }
 
     /** The declared columns of all tables. They need no sample. */
@@ -25,7 +27,9 @@ record PgAttribute(PgRelation relation, int number, Column column) {
         }
         boolean isArray = builtIn.isArray() && column.enumType() != null;
         return objects.types().stream()
-                .filter(type -> type.user() != null && type.user().name().equals(column.userType().name()) && type.isArray() == isArray)
+                .filter(type -> type.user() != null
+                        && type.user().name().equals(column.userType().name())
+                        && type.isArray() == isArray)
                 .findFirst()
                 .orElse(builtIn);
     }
@@ -35,7 +39,8 @@ record PgAttribute(PgRelation relation, int number, Column column) {
     }
 
     /** Its default or the expression that generates it, or null. */
-    @Nullable String expression() {
+    @Nullable
+    String expression() {
         return column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : column.generated();
     }
 

@@ -1,18 +1,19 @@
 package io.partita.planner.model.system;
 
-import java.util.Optional;
-import java.util.ArrayList;
+import io.partita.parser.syntax.ConstraintClause;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.Comparator;
-import java.util.Map;
-import io.partita.planner.model.constraint.RuleText;
-import java.util.List;
-import io.partita.planner.model.catalog.Column;
-import io.partita.parser.syntax.ConstraintClause;
+
 /**
  * A constraint of a table or a domain.
  *
@@ -21,27 +22,44 @@ import io.partita.parser.syntax.ConstraintClause;
  * @param rule null for a primary key
  * @param index its own index, or the one that a foreign key refers to; null for a check, and if the user cannot see the parent
  */
-record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain, @Nullable TableConstraint rule, @Nullable PgIndex index) {
+record PgConstraint(
+        long oid,
+        String name,
+        @Nullable PgTable owner,
+        long domain,
+        @Nullable TableConstraint rule,
+        @Nullable PgIndex index) {
     static List<PgConstraint> all(SchemaObjects objects) {
         Oids oids = new Oids("constraint");
         List<PgConstraint> all = new ArrayList<>();
-        Map<String, List<PgIndex>> keys = objects.all(PgIndex.class).filter(PgIndex::isUnique).collect(Collectors.groupingBy(index -> index.owner().name()));
+        Map<String, List<PgIndex>> keys = objects.all(PgIndex.class)
+                .filter(PgIndex::isUnique)
+                .collect(Collectors.groupingBy(index -> index.owner().name()));
         for (PgTable table : objects.all(PgTable.class).toList()) {
             for (PgIndex key : keys.getOrDefault(table.name(), List.of())) {
                 if (key.isPrimary() || !key.unique().isIndex()) {
-                    all.add(new PgConstraint(oids.next(table.name(), key.name()), key.name(), table, 0, key.unique(), key));
+                    all.add(new PgConstraint(
+                            oids.next(table.name(), key.name()), key.name(), table, 0, key.unique(), key));
                 }
             }
             for (TableConstraint rule : table.table().rules().constraints()) {
                 if (!(rule instanceof TableConstraint.Unique)) {
                     PgIndex target = rule instanceof TableConstraint.ForeignKey key ? target(key, keys) : null;
-                    all.add(new PgConstraint(oids.next(table.name(), rule.name()), rule.name(), table, 0, rule, target));
+                    all.add(new PgConstraint(
+                            oids.next(table.name(), rule.name()), rule.name(), table, 0, rule, target));
                 }
             }
         }
         for (PgType type : objects.types()) {
             if (type.domain() != null) {
-                new TreeMap<>(type.domain().checks()).forEach((name, condition) -> all.add(new PgConstraint(oids.next(type.name(), name), name, null, type.oid(), new TableConstraint.Check(name, true, condition), null)));
+                new TreeMap<>(type.domain().checks())
+                        .forEach((name, condition) -> all.add(new PgConstraint(
+                                oids.next(type.name(), name),
+                                name,
+                                null,
+                                type.oid(),
+                                new TableConstraint.Check(name, true, condition),
+                                null)));
             }
         }
         return all;
@@ -49,7 +67,9 @@ record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain,
 
     private static @Nullable PgIndex target(TableConstraint.ForeignKey key, Map<String, List<PgIndex>> keys) {
         return keys.getOrDefault(key.parent(), List.of()).stream()
-                .filter(index -> index.condition() == null && Set.copyOf(index.numbers()).equals(Set.copyOf(index.owner().numbers(key.referenced()))))
+                .filter(index -> index.condition() == null
+                        && Set.copyOf(index.numbers())
+                                .equals(Set.copyOf(index.owner().numbers(key.referenced()))))
                 .findFirst()
                 .orElse(null);
     }
@@ -70,7 +90,8 @@ record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain,
         return foreignKey().map(key -> index).map(PgIndex::owner);
     }
 
-    @Nullable String condition() {
+    @Nullable
+    String condition() {
         return rule instanceof TableConstraint.Check check ? check.condition() : null;
     }
 
@@ -79,7 +100,9 @@ record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain,
     }
 
     boolean isDeferred() {
-        return foreignKey().filter(TableConstraint.ForeignKey::isInitiallyDeferred).isPresent();
+        return foreignKey()
+                .filter(TableConstraint.ForeignKey::isInitiallyDeferred)
+                .isPresent();
     }
 
     boolean isEnforced() {
@@ -89,9 +112,13 @@ record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain,
     /** The columns of its own table that it constrains. */
     List<String> columns() {
         if (condition() != null) {
-            return RuleText.columns(condition()).stream().sorted(Comparator.comparing(owner::number)).toList();
+            return RuleText.columns(condition()).stream()
+                    .sorted(Comparator.comparing(owner::number))
+                    .toList();
         }
-        return foreignKey().map(TableConstraint.ForeignKey::columns).orElseGet(() -> index.columns().stream().map(Column::name).toList());
+        return foreignKey()
+                .map(TableConstraint.ForeignKey::columns)
+                .orElseGet(() -> index.columns().stream().map(Column::name).toList());
     }
 
     /** The columns of the parent for a foreign key, and its own for any other constraint. */
@@ -102,8 +129,10 @@ record PgConstraint(long oid, String name, @Nullable PgTable owner, long domain,
     String definition(boolean isPretty) {
         String body;
         if (rule instanceof TableConstraint.ForeignKey key) {
-            body = PgText.names(key.columns()) + " REFERENCES " + PgText.name(key.parent()) + PgText.names(key.referenced())
-                    + (key.matchesFull() ? " MATCH FULL" : "") + action("UPDATE", key.onUpdate()) + action("DELETE", key.onDelete())
+            body = PgText.names(key.columns()) + " REFERENCES " + PgText.name(key.parent())
+                    + PgText.names(key.referenced())
+                    + (key.matchesFull() ? " MATCH FULL" : "") + action("UPDATE", key.onUpdate())
+                    + action("DELETE", key.onDelete())
                     + (isDeferrable() ? " DEFERRABLE" : "") + (isDeferred() ? " INITIALLY DEFERRED" : "");
         } else if (condition() != null) {
             body = "(" + PgText.expression(condition(), isPretty) + ")";

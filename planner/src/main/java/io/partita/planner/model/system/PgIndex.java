@@ -1,20 +1,21 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.type.SqlType;
 import io.partita.engine.api.table.IndexDefinition;
-import java.util.ArrayList;
-import io.partita.planner.model.constraint.PackedKey;
-import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
-import java.util.stream.Collectors;
-import io.partita.engine.api.table.TableDefinition;
-import org.jspecify.annotations.Nullable;
 import io.partita.planner.model.catalog.TableKeys;
-import java.util.Map;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
 import java.util.List;
-import io.partita.planner.model.catalog.Column;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An index. The primary key and each unique constraint count as one.
  *
@@ -22,23 +23,54 @@ import io.partita.planner.model.catalog.Column;
  * @param condition of a partial index, or null
  * @param unique the rule that it stands for, or null
  */
-record PgIndex(long oid, String name, PgTable owner, List<String> parts, @Nullable String condition, boolean isOrdered, boolean isPrimary, TableConstraint.@Nullable Unique unique) implements PgRelation {
+record PgIndex(
+        long oid,
+        String name,
+        PgTable owner,
+        List<String> parts,
+        @Nullable String condition,
+        boolean isOrdered,
+        boolean isPrimary,
+        TableConstraint.@Nullable Unique unique)
+        implements PgRelation {
     static List<PgIndex> of(PgTable owner, Oids oids) {
         SqlTable table = owner.table();
         TableDefinition definition = table.definition();
         List<PgIndex> indexes = new ArrayList<>();
         if (!table.primaryKey().isEmpty()) {
             String name = TableKeys.keyName(definition);
-            List<String> parts = table.primaryKey().stream().map(RuleText::ofName).toList();
-            indexes.add(new PgIndex(oids.next(table.name(), name), name, owner, parts, null, Ordering.hasOrderedKey(definition), true, null));
+            List<String> parts =
+                    table.primaryKey().stream().map(RuleText::ofName).toList();
+            indexes.add(new PgIndex(
+                    oids.next(table.name(), name),
+                    name,
+                    owner,
+                    parts,
+                    null,
+                    Ordering.hasOrderedKey(definition),
+                    true,
+                    null));
         }
         for (TableConstraint.Unique unique : table.rules().all(TableConstraint.Unique.class)) {
             String name = unique.name();
-            boolean isOrdered = definition.index(TableKeys.indexName(name)).filter(index -> Ordering.isOrdered(index.key())).isPresent();
-            indexes.add(new PgIndex(oids.next(table.name(), name), name, owner, unique.parts(), unique.condition(), isOrdered, false, unique));
+            boolean isOrdered = definition
+                    .index(TableKeys.indexName(name))
+                    .filter(index -> Ordering.isOrdered(index.key()))
+                    .isPresent();
+            indexes.add(new PgIndex(
+                    oids.next(table.name(), name),
+                    name,
+                    owner,
+                    unique.parts(),
+                    unique.condition(),
+                    isOrdered,
+                    false,
+                    unique));
         }
         TableKeys.declaredIndexes(definition).stream()
-                .filter(index -> !Ordering.isKeyIndex(index) && TableKeys.uniqueOf(index, table.rules().constraints()).isEmpty())
+                .filter(index -> !Ordering.isKeyIndex(index)
+                        && TableKeys.uniqueOf(index, table.rules().constraints())
+                                .isEmpty())
                 .forEach(index -> indexes.add(of(oids.next(table.name(), index.name()), index, owner)));
         return indexes;
     }
@@ -58,7 +90,9 @@ record PgIndex(long oid, String name, PgTable owner, List<String> parts, @Nullab
     @Override
     public List<Column> columns() {
         return numbers().stream()
-                .map(number -> number == 0 ? new Column("expr", SqlType.ANY, "ANY", Column.Origin.INDEX_KEY) : owner.columns().get(number - 1))
+                .map(number -> number == 0
+                        ? new Column("expr", SqlType.ANY, "ANY", Column.Origin.INDEX_KEY)
+                        : owner.columns().get(number - 1))
                 .map(column -> column.inView(column.name()))
                 .toList();
     }
@@ -81,8 +115,12 @@ record PgIndex(long oid, String name, PgTable owner, List<String> parts, @Nullab
     }
 
     /** The parts that are no columns, or null if there are none. */
-    @Nullable String expressions() {
-        return parts.stream().filter(part -> RuleText.column(part) == null).reduce((left, right) -> left + ", " + right).orElse(null);
+    @Nullable
+    String expressions() {
+        return parts.stream()
+                .filter(part -> RuleText.column(part) == null)
+                .reduce((left, right) -> left + ", " + right)
+                .orElse(null);
     }
 
     /** A part by its place from 1; empty if there is none. */
@@ -95,7 +133,8 @@ record PgIndex(long oid, String name, PgTable owner, List<String> parts, @Nullab
     }
 
     String definition(boolean isPretty) {
-        return "CREATE " + (isUnique() ? "UNIQUE " : "") + "INDEX " + PgText.name(name) + " ON " + (isPretty ? "" : "public.") + PgText.name(owner.name())
+        return "CREATE " + (isUnique() ? "UNIQUE " : "") + "INDEX " + PgText.name(name) + " ON "
+                + (isPretty ? "" : "public.") + PgText.name(owner.name())
                 + " USING " + method().text() + " " + partList() + (nullsAreEqual() ? " NULLS NOT DISTINCT" : "")
                 + (condition == null ? "" : " WHERE " + PgText.expression(condition, isPretty));
     }

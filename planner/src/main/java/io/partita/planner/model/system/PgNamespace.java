@@ -1,6 +1,7 @@
 package io.partita.planner.model.system;
 
 import java.util.Locale;
+
 /** The schemas. */
 public enum PgNamespace {
     PG_CATALOG(11),

@@ -1,12 +1,13 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.error.QueryException;
+import io.partita.engine.api.CallLimit;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
-import io.partita.engine.api.CallLimit;
+import io.partita.planner.model.error.QueryException;
 import java.util.List;
-import io.partita.planner.model.catalog.Sequence;
-import io.partita.planner.model.catalog.Column;
+
 /** A row of {@code pg_class}: a table, a view, an index or a sequence. */
 interface PgRelation {
     long oid();

@@ -1,15 +1,16 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.table.ColumnDefault;
-import java.util.Objects;
-import java.util.Map;
-import io.partita.planner.model.constraint.TableConstraint;
-import java.util.stream.IntStream;
-import io.partita.planner.model.catalog.SqlTable;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.util.TreeMap;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /** A SQL table or a document table. */
 record PgTable(long oid, SqlTable table) implements PgRelation {
     @Override
@@ -29,7 +30,11 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
 
     /** The place of a column, from 1; 0 if there is no such column. */
     int number(@Nullable String column) {
-        return IntStream.range(0, columns().size()).filter(place -> columns().get(place).name().equals(column)).findFirst().orElse(-1) + 1;
+        return IntStream.range(0, columns().size())
+                        .filter(place -> columns().get(place).name().equals(column))
+                        .findFirst()
+                        .orElse(-1)
+                + 1;
     }
 
     List<Integer> numbers(List<String> names) {
@@ -47,17 +52,24 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
 
     /** PostgreSQL enforces foreign keys with triggers, and psql looks for them only where there are triggers. */
     boolean hasTriggers() {
-        return !table.rules().referrers().isEmpty() || !table.rules().all(TableConstraint.ForeignKey.class).isEmpty();
+        return !table.rules().referrers().isEmpty()
+                || !table.rules().all(TableConstraint.ForeignKey.class).isEmpty();
     }
 
     boolean hasIndex() {
-        return !table.primaryKey().isEmpty() || !table.definition().indexes().isEmpty() || !table.rules().all(TableConstraint.Unique.class).isEmpty();
+        return !table.primaryKey().isEmpty()
+                || !table.definition().indexes().isEmpty()
+                || !table.rules().all(TableConstraint.Unique.class).isEmpty();
     }
 
     /** The name of the sequence that belongs to a column, or null. */
-    @Nullable String sequence(Column column) {
+    @Nullable
+    String sequence(Column column) {
         if (column.byDefault() instanceof ColumnDefault.Value value) {
-            return table.rules().sequences().stream().filter(name -> value.expression().contains("'" + name + "'")).findFirst().orElse(null);
+            return table.rules().sequences().stream()
+                    .filter(name -> value.expression().contains("'" + name + "'"))
+                    .findFirst()
+                    .orElse(null);
         }
         return column.byDefault() instanceof ColumnDefault.Identity identity ? identity.sequence() : null;
     }

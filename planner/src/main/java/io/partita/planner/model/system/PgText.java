@@ -1,29 +1,33 @@
 package io.partita.planner.model.system;
 
-import java.util.ArrayList;
-import io.partita.parser.syntax.TypeName;
-import java.util.Objects;
-import java.util.List;
+import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
-import io.partita.planner.model.error.QueryException;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.regex.Matcher;
-import io.partita.parser.syntax.Operands;
-import io.partita.planner.model.session.SessionOptions;
-import io.partita.parser.syntax.Identifier;
-import io.partita.planner.model.constraint.RuleText;
-import io.partita.parser.StatementFormatter;
+
 /** Names and expressions as PostgreSQL's catalog spells them. */
 final class PgText {
     /** Finds the words that clients look for in lower case. Quoted text is matched only to be passed over. */
-    private static final Pattern LOWER_CASE_WORDS = Pattern.compile("'[^']*+'|\"[^\"]*+\"|\\b(TRUE\\b|FALSE\\b|NEXTVAL\\(|NOW\\()");
+    private static final Pattern LOWER_CASE_WORDS =
+            Pattern.compile("'[^']*+'|\"[^\"]*+\"|\\b(TRUE\\b|FALSE\\b|NEXTVAL\\(|NOW\\()");
 
-    private static final Pattern NEXT_VALUE = Pattern.compile("(?i)^nextval\\((?:('[^']*')|CAST\\(('[^']*') AS TEXT\\))\\)$");
+    private static final Pattern NEXT_VALUE =
+            Pattern.compile("(?i)^nextval\\((?:('[^']*')|CAST\\(('[^']*') AS TEXT\\))\\)$");
 
-private static final Pattern NAME_PART = Pattern.compile("\\s*+(?:((?:\"[^\"]*+\")++)|([^\\s.\"]++))\\s*+(?:\\.(?!$)|$)");
+    private static final Pattern NAME_PART =
+            Pattern.compile("\\s*+(?:((?:\"[^\"]*+\")++)|([^\\s.\"]++))\\s*+(?:\\.(?!$)|$)");
 
     private PgText() {}
 
@@ -43,7 +47,8 @@ private static final Pattern NAME_PART = Pattern.compile("\\s*+(?:((?:\"[^\"]*+\
             if (!part.region(at, text.length()).lookingAt()) {
                 return List.of();
             }
-            parts.add(new TypeName(Objects.requireNonNullElse(part.group(1), part.group(2)), List.of(), Position.NONE).identifier());
+            parts.add(new TypeName(Objects.requireNonNullElse(part.group(1), part.group(2)), List.of(), Position.NONE)
+                    .identifier());
         }
         return parts;
     }
@@ -58,11 +63,18 @@ private static final Pattern NAME_PART = Pattern.compile("\\s*+(?:((?:\"[^\"]*+\
         }
         if (parsed instanceof Expression.PathExpression path && path.steps().isEmpty()) {
             return name(path.root().text());
-        } else if (parsed instanceof Expression.FunctionCall call && call.name().text().equalsIgnoreCase(SessionOptions.Dialect.POSTGRESQL.name()) && call.arguments().size() == 1) {
+        } else if (parsed instanceof Expression.FunctionCall call
+                && call.name().text().equalsIgnoreCase(SessionOptions.Dialect.POSTGRESQL.name())
+                && call.arguments().size() == 1) {
             return expression(StatementFormatter.format(call.arguments().get(0)), isPretty);
         }
-        String text = LOWER_CASE_WORDS.matcher(NEXT_VALUE.matcher(stored).replaceFirst("nextval($1$2::regclass)")).replaceAll(word -> word.group(1) == null ? "$0" : word.group().toLowerCase(Locale.ROOT));
-        boolean isOperator = !Operands.of(parsed).isEmpty() && !(parsed instanceof Expression.FunctionCall || parsed instanceof Expression.Cast || parsed instanceof Expression.ListLiteral);
+        String text = LOWER_CASE_WORDS
+                .matcher(NEXT_VALUE.matcher(stored).replaceFirst("nextval($1$2::regclass)"))
+                .replaceAll(word -> word.group(1) == null ? "$0" : word.group().toLowerCase(Locale.ROOT));
+        boolean isOperator = !Operands.of(parsed).isEmpty()
+                && !(parsed instanceof Expression.FunctionCall
+                        || parsed instanceof Expression.Cast
+                        || parsed instanceof Expression.ListLiteral);
         return isOperator && !isPretty ? "(" + text + ")" : text;
     }
 }

@@ -1,18 +1,19 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.type.SqlType;
-import java.util.stream.Stream;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
-import java.util.ArrayList;
-import io.partita.planner.model.type.TypeNames;
-import java.util.Objects;
 import io.partita.planner.model.type.EnumType;
-import org.jspecify.annotations.Nullable;
 import io.partita.planner.model.type.PostgresqlType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
+import java.util.ArrayList;
 import java.util.List;
-import io.partita.planner.model.catalog.Column;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A built-in type, an enum, a domain, or an array of one.
  *
@@ -29,7 +30,8 @@ record PgType(long oid, PostgresqlType base, @Nullable UserType user, long array
         List<PgType> all = new ArrayList<>();
         Stream.of(PostgresqlType.values()).map(PgType::of).forEach(all::add);
         for (UserType user : users) {
-            all.add(new PgType(oids.next(user.name()), declared(user.base()).base(), user, oids.next(user.name(), "[]"), 0));
+            all.add(new PgType(
+                    oids.next(user.name()), declared(user.base()).base(), user, oids.next(user.name(), "[]"), 0));
         }
         return all.stream().flatMap(type -> Stream.of(type, type.array())).toList();
     }
@@ -59,7 +61,10 @@ record PgType(long oid, PostgresqlType base, @Nullable UserType user, long array
     /** The {@code atttypmod} of a declaration. */
     static int modifier(String text) {
         DeclaredType declared = DeclaredType.of(text);
-        return declared(text).base().modifier(Objects.requireNonNullElse(declared.element(), declared).arguments());
+        return declared(text)
+                .base()
+                .modifier(
+                        Objects.requireNonNullElse(declared.element(), declared).arguments());
     }
 
     PgType array() {
@@ -74,7 +79,8 @@ record PgType(long oid, PostgresqlType base, @Nullable UserType user, long array
         return !isArray() && user instanceof EnumType;
     }
 
-    @Nullable Domain domain() {
+    @Nullable
+    Domain domain() {
         return !isArray() && user instanceof Domain own ? own : null;
     }
 

@@ -1,23 +1,24 @@
 package io.partita.planner.model.system;
 
-import io.partita.engine.api.table.TableDescription;
-import io.partita.planner.model.type.SqlType;
-import java.util.stream.Stream;
 import io.partita.engine.api.item.AttributeValue;
-import java.util.Optional;
-import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.catalog.SqlTable;
 import io.partita.engine.api.table.ColumnDefault;
-import java.util.Locale;
-import java.util.stream.Collectors;
-import io.partita.planner.model.type.PostgresqlType;
-import org.jspecify.annotations.Nullable;
-import io.partita.planner.model.catalog.TableKeys;
-import java.util.Map;
-import java.util.List;
-import java.util.function.Function;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.type.PostgresqlType;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** The views of {@code pg_catalog} that describe relations and their columns. */
 final class RelationViews {
     /** The values of {@code pg_am}. An ordered index counts as a B-tree, and any other as a hash index. */
@@ -52,17 +53,33 @@ final class RelationViews {
                     .bigint("relnamespace", relation -> relation.namespace().oid())
                     .text("relkind", PgRelation::kind)
                     .bigint("relowner", relation -> Oids.USER)
-                    .bigint("relam", relation -> relation instanceof PgIndex index ? index.method().oid : ofTable(relation, table -> AccessMethod.HEAP.oid))
-                    .bigint("reltuples", relation -> ofTable(relation instanceof PgIndex index ? index.owner() : relation, table -> table.description().size().items()))
+                    .bigint(
+                            "relam",
+                            relation -> relation instanceof PgIndex index
+                                    ? index.method().oid
+                                    : ofTable(relation, table -> AccessMethod.HEAP.oid))
+                    .bigint(
+                            "reltuples",
+                            relation -> ofTable(
+                                    relation instanceof PgIndex index ? index.owner() : relation,
+                                    table -> table.description().size().items()))
                     .bigint("relpages", relation -> (bytes(relation) + PAGE_BYTES - 1) / PAGE_BYTES)
-                    .integer("relchecks", relation -> ofTable(relation, table -> table.rules().all(TableConstraint.Check.class).size()))
+                    .integer(
+                            "relchecks",
+                            relation -> ofTable(
+                                    relation,
+                                    table -> table.rules()
+                                            .all(TableConstraint.Check.class)
+                                            .size()))
                     .flag("relhasindex", relation -> relation instanceof PgTable table && table.hasIndex())
                     .flag("relhastriggers", relation -> relation instanceof PgTable table && table.hasTriggers())
                     .flag("relhasrules", relation -> relation instanceof PgRelation.OfView)
                     .text("relpersistence", relation -> "p")
                     .text("relreplident", relation -> relation instanceof PgTable ? "d" : "n")
                     .bigint("reltype reloftype reltablespace reltoastrelid", relation -> 0)
-                    .flag("relisshared relhassubclass relrowsecurity relforcerowsecurity relispartition", relation -> false)
+                    .flag(
+                            "relisshared relhassubclass relrowsecurity relforcerowsecurity relispartition",
+                            relation -> false)
                     .nulls(SqlType.LIST, "relacl reloptions")
                     .nulls(SqlType.STRING, "relpartbound"),
             CatalogView.keyed("pg_attribute", "attrelid", RelationViews::attributes)
@@ -84,7 +101,9 @@ final class RelationViews {
                     .flag("attisdropped", row -> false)
                     .flag("attislocal", row -> true)
                     .nulls(SqlType.LIST, "attacl attoptions"),
-            CatalogView.of("pg_attrdef", objects -> PgAttribute.declared(objects).filter(column -> column.expression() != null))
+            CatalogView.of(
+                            "pg_attrdef",
+                            objects -> PgAttribute.declared(objects).filter(column -> column.expression() != null))
                     .bigint("adrelid", column -> column.relation().oid())
                     .integer("adnum", PgAttribute::number)
                     .text("adbin", PgAttribute::expression),
@@ -111,7 +130,9 @@ final class RelationViews {
                     .bigint("objid", OwnedSequence::oid)
                     .integer("objsubid", row -> 0)
                     .bigint("refobjid", row -> row.table().oid())
-                    .integer("refobjsubid", row -> row.table().number(row.column().name()))
+                    .integer(
+                            "refobjsubid",
+                            row -> row.table().number(row.column().name()))
                     .text("deptype", row -> row.column().byDefault() instanceof ColumnDefault.Identity ? "i" : "a"),
             CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
                     .text("schemaname", table -> PostgresqlSettings.SCHEMA)
@@ -131,14 +152,17 @@ final class RelationViews {
                     .bigint("relid", PgTable::oid)
                     .text("schemaname", table -> PostgresqlSettings.SCHEMA)
                     .text("relname", PgTable::name)
-                    .bigint("n_live_tup", row -> row.table().description().size().items()));
+                    .bigint(
+                            "n_live_tup",
+                            row -> row.table().description().size().items()));
 
     private RelationViews() {}
 
     /** The store's estimate for a table or an index. */
     static long bytes(PgRelation relation) {
         if (relation instanceof PgIndex index) {
-            TableDescription.IndexDescription stored = index.owner().table().description().indexes().get(TableKeys.indexName(index.name()));
+            TableDescription.IndexDescription stored =
+                    index.owner().table().description().indexes().get(TableKeys.indexName(index.name()));
             return stored == null ? 0 : stored.size().bytes();
         }
         return ofTable(relation, table -> table.description().size().bytes());
@@ -149,17 +173,27 @@ final class RelationViews {
     }
 
     private static Stream<TypedAttribute> attributes(SchemaObjects objects, @Nullable AttributeValue only) {
-        Stream<PgRelation> relations = only instanceof AttributeValue.NumberValue oid ? objects.find(PgRelation.class, oid.value().longValue()).stream() : objects.all(PgRelation.class);
-        return objects.attributes(relations.toList()).map(attribute -> new TypedAttribute(attribute, attribute.column(), attribute.type(objects)));
+        Stream<PgRelation> relations = only instanceof AttributeValue.NumberValue oid
+                ? objects.find(PgRelation.class, oid.value().longValue()).stream()
+                : objects.all(PgRelation.class);
+        return objects.attributes(relations.toList())
+                .map(attribute -> new TypedAttribute(attribute, attribute.column(), attribute.type(objects)));
     }
 
     private static Stream<Remark> remarks(SchemaObjects objects) {
-        return objects.all(PgTable.class).flatMap(table -> table.comments().entrySet().stream().map(comment -> new Remark(table, comment.getKey(), comment.getValue())));
+        return objects.all(PgTable.class)
+                .flatMap(table -> table.comments().entrySet().stream()
+                        .map(comment -> new Remark(table, comment.getKey(), comment.getValue())));
     }
 
     private static Stream<OwnedSequence> ownedSequences(SchemaObjects objects) {
-        Map<String, Long> oids = objects.all(PgRelation.OfSequence.class).collect(Collectors.toMap(PgRelation::name, PgRelation::oid));
-        return objects.all(PgTable.class).flatMap(table -> table.columns().stream()
-                .flatMap(column -> Optional.ofNullable(table.sequence(column)).map(oids::get).map(oid -> new OwnedSequence(oid, table, column)).stream()));
+        Map<String, Long> oids =
+                objects.all(PgRelation.OfSequence.class).collect(Collectors.toMap(PgRelation::name, PgRelation::oid));
+        return objects.all(PgTable.class)
+                .flatMap(table -> table.columns().stream()
+                        .flatMap(column -> Optional.ofNullable(table.sequence(column))
+                                .map(oids::get)
+                                .map(oid -> new OwnedSequence(oid, table, column))
+                                .stream()));
     }
 }

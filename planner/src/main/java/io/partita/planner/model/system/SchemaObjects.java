@@ -1,31 +1,32 @@
 package io.partita.planner.model.system;
 
-import java.util.stream.Stream;
-import java.util.LinkedHashMap;
-import io.partita.engine.api.item.AttributeValue;
-import java.util.Optional;
-import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.error.QueryErrorCode;
-import java.util.ArrayList;
 import io.partita.engine.api.error.ErrorCode;
-import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.catalog.View;
-import io.partita.planner.model.expression.Arguments;
-import java.util.stream.Collectors;
-import io.partita.planner.model.session.Meaning;
-import org.jspecify.annotations.Nullable;
-import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.Sequence;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
-import java.util.function.Supplier;
-import java.util.Map;
 import io.partita.parser.syntax.Identifier;
-import java.util.List;
-import java.util.function.Function;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.PostgresqlSettings;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The objects that one execution of a statement sees. Each kind is read once, at its first use, with the rights of the user.
  * Safe to share between threads.
@@ -35,7 +36,7 @@ final class SchemaObjects {
     private final Arguments arguments;
     private final Execution execution;
     private final ObjectNames names = new ObjectNames(this);
-private final Oids relationOids = new Oids("relation");
+    private final Oids relationOids = new Oids("relation");
     private @Nullable Map<Long, PgRelation> relations;
     private @Nullable Map<Long, PgConstraint> constraints;
     private @Nullable List<PgType> types;
@@ -50,7 +51,8 @@ private final Oids relationOids = new Oids("relation");
     static SchemaObjects of(SqlCatalog catalog, Arguments arguments) {
         Execution execution = arguments.execution();
         if (execution == null) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, "the catalog cannot be read here; read it in a query");
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "the catalog cannot be read here; read it in a query");
         }
         return execution.catalogState(SchemaObjects.class, () -> new SchemaObjects(catalog, arguments, execution));
     }
@@ -59,9 +61,11 @@ private final Oids relationOids = new Oids("relation");
         return arguments;
     }
 
-    ObjectNames names() { return names; }
+    ObjectNames names() {
+        return names;
+    }
 
-String user() {
+    String user() {
         return execution.options().user();
     }
 
@@ -70,7 +74,8 @@ String user() {
     }
 
     /** The name of the database in {@code information_schema}. */
-    @Nullable String database() {
+    @Nullable
+    String database() {
         return isOfPostgresql() ? PostgresqlSettings.DATABASE : null;
     }
 
@@ -79,7 +84,9 @@ String user() {
     }
 
     <T extends PgRelation> Optional<T> find(Class<T> kind, long oid) {
-        return Optional.ofNullable(relations().get(oid)).filter(kind::isInstance).map(kind::cast);
+        return Optional.ofNullable(relations().get(oid))
+                .filter(kind::isInstance)
+                .map(kind::cast);
     }
 
     private synchronized Map<Long, PgRelation> relations() {
@@ -91,7 +98,9 @@ String user() {
                     all.addAll(PgIndex.of(table, relationOids));
                 }
             }
-            sequences().forEach(sequence -> all.add(new PgRelation.OfSequence(relationOids.next("", sequence.name()), sequence)));
+            sequences()
+                    .forEach(sequence ->
+                            all.add(new PgRelation.OfSequence(relationOids.next("", sequence.name()), sequence)));
             relations = byOid(all, PgRelation::oid);
         }
         return relations;
@@ -100,7 +109,9 @@ String user() {
     /** A user who may not list tables still finds a table by its name. */
     synchronized void lookFor(Identifier name) {
         Map<Long, PgRelation> listed = relations();
-        if (!mayList && allowed(() -> catalog.named(name)).orElse(null) instanceof SqlTable table && all(PgTable.class).noneMatch(known -> known.name().equals(table.name()))) {
+        if (!mayList
+                && allowed(() -> catalog.named(name)).orElse(null) instanceof SqlTable table
+                && all(PgTable.class).noneMatch(known -> known.name().equals(table.name()))) {
             PgTable found = new PgTable(relationOids.next(table.name()), table);
             relations = new LinkedHashMap<>(listed);
             relations.put(found.oid(), found);
@@ -110,18 +121,26 @@ String user() {
     /** The tables that the user may describe, and the views of such tables. Given a name, it describes no other table. */
     List<PgRelation> tablesAndViews(@Nullable AttributeValue only, Oids oids) {
         List<PgRelation> found = new ArrayList<>();
-        tableNames(only).forEach(name -> allowed(() -> catalog.table(name)).ifPresent(table -> found.add(new PgTable(oids.next(name), table))));
-        views(only).filter(view -> view.tables().stream().allMatch(table -> allowed(() -> catalog.hasTable(table)).isPresent()))
+        tableNames(only)
+                .forEach(name -> allowed(() -> catalog.table(name))
+                        .ifPresent(table -> found.add(new PgTable(oids.next(name), table))));
+        views(only)
+                .filter(view -> view.tables().stream()
+                        .allMatch(
+                                table -> allowed(() -> catalog.hasTable(table)).isPresent()))
                 .forEach(view -> found.add(new PgRelation.OfView(oids.next(view.name()), view, catalog)));
         return found;
     }
 
     /** Drivers read the catalog while they connect, so in their dialect a refused listing only warns. */
     synchronized Stream<String> tableNames(@Nullable AttributeValue only) {
-        Optional<List<String>> listed = isOfPostgresql() ? allowed(catalog::tableNames) : Optional.of(catalog.tableNames());
+        Optional<List<String>> listed =
+                isOfPostgresql() ? allowed(catalog::tableNames) : Optional.of(catalog.tableNames());
         if (listed.isEmpty()) {
             mayList = false;
-            execution.warn(new Execution.Warning(SqlTable.UNREADABLE_SCHEMA, "the catalog lists no tables, because this user may not list them; allow dynamodb:ListTables"));
+            execution.warn(new Execution.Warning(
+                    SqlTable.UNREADABLE_SCHEMA,
+                    "the catalog lists no tables, because this user may not list them; allow dynamodb:ListTables"));
         }
         return listed.orElse(List.of()).stream().filter(name -> isWanted(name, only));
     }
@@ -148,7 +167,12 @@ String user() {
                 ? catalog.samples().listSparingly(open).stream()
                 : open.stream().flatMap(table -> allowed(() -> catalog.samples().describe(table)).stream());
         Map<String, List<Column>> sampled = described.collect(Collectors.toMap(SqlTable::name, SqlTable::columns));
-        return wanted.stream().flatMap(relation -> PgAttribute.of(relation, relation instanceof PgTable ? sampled.getOrDefault(relation.name(), relation.columns()) : relation.columns()));
+        return wanted.stream()
+                .flatMap(relation -> PgAttribute.of(
+                        relation,
+                        relation instanceof PgTable
+                                ? sampled.getOrDefault(relation.name(), relation.columns())
+                                : relation.columns()));
     }
 
     synchronized Map<Long, PgConstraint> constraints() {
@@ -181,7 +205,9 @@ String user() {
         try {
             return Optional.of(read.get());
         } catch (QueryException failure) {
-            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE || (failure.getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED)) {
+            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
+                    || (failure.getCause() instanceof StoreException refusal
+                            && refusal.code() == ErrorCode.ACCESS_DENIED)) {
                 return Optional.empty();
             }
             throw failure;

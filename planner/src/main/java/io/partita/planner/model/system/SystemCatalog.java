@@ -1,14 +1,20 @@
 package io.partita.planner.model.system;
 
-import java.util.stream.Stream;
 import io.partita.engine.api.item.AttributeValue;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** All views of {@code information_schema} and {@code pg_catalog}. */
 public final class SystemCatalog {
     private static final List<CatalogView> VIEWS = numbered(Stream.of(
-                    InformationSchema.ALL, RelationViews.ALL, KeyViews.ALL, TypeViews.ALL, DatabaseViews.ALL, EmptyViews.ALL)
+                    InformationSchema.ALL,
+                    RelationViews.ALL,
+                    KeyViews.ALL,
+                    TypeViews.ALL,
+                    DatabaseViews.ALL,
+                    EmptyViews.ALL)
             .flatMap(List::stream)
             .toList());
 
@@ -19,7 +25,9 @@ public final class SystemCatalog {
     }
 
     private static List<CatalogView> numbered(List<CatalogView.Definition<?>> definitions) {
-        return IntStream.range(0, definitions.size()).mapToObj(number -> new CatalogView(definitions.get(number), number)).toList();
+        return IntStream.range(0, definitions.size())
+                .mapToObj(number -> new CatalogView(definitions.get(number), number))
+                .toList();
     }
 
     /** Converts null, a text, a whole number, a truth value, or a list of these. */

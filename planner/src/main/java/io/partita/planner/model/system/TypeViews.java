@@ -1,15 +1,16 @@
 package io.partita.planner.model.system;
 
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
-import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.TreeMap;
-import io.partita.planner.model.type.EnumType;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.type.PostgresqlType;
-import java.util.Map;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
 /** The views of {@code pg_catalog} that describe types. */
 final class TypeViews {
     private record EnumLabel(long oid, PgType type, int number, String text) {}
@@ -25,7 +26,13 @@ final class TypeViews {
                     .bigint("typowner", type -> Oids.USER)
                     .integer("typlen", PgType::length)
                     .text("typtype", type -> type.isEnum() ? "e" : type.domain() == null ? "b" : "d")
-                    .text("typcategory", type -> type.isArray() ? "A" : type.isEnum() ? "E" : String.valueOf(type.base().category()))
+                    .text(
+                            "typcategory",
+                            type -> type.isArray()
+                                    ? "A"
+                                    : type.isEnum()
+                                            ? "E"
+                                            : String.valueOf(type.base().category()))
                     .flag("typisdefined", type -> true)
                     .text("typdelim", type -> ",")
                     .bigint("typrelid", type -> 0)
@@ -34,11 +41,23 @@ final class TypeViews {
                     .as(CatalogForm.REGPROC, "typinput", type -> ROUTINES.get(type.routine("in")))
                     .as(CatalogForm.REGPROC, "typreceive", type -> ROUTINES.get(type.routine("recv")))
                     .text("typstorage", PgType::storage)
-                    .flag("typnotnull", type -> type.domain() != null && type.domain().isRequired())
-                    .bigint("typbasetype", type -> type.domain() == null ? 0 : PgType.declared(type.domain().base()).oid())
-                    .integer("typtypmod", type -> type.domain() == null ? -1 : PgType.modifier(type.domain().base()))
+                    .flag(
+                            "typnotnull",
+                            type -> type.domain() != null && type.domain().isRequired())
+                    .bigint(
+                            "typbasetype",
+                            type -> type.domain() == null
+                                    ? 0
+                                    : PgType.declared(type.domain().base()).oid())
+                    .integer(
+                            "typtypmod",
+                            type -> type.domain() == null
+                                    ? -1
+                                    : PgType.modifier(type.domain().base()))
                     .bigint("typcollation", PgType::collation)
-                    .text("typdefault", type -> type.domain() == null ? null : type.domain().byDefault())
+                    .text(
+                            "typdefault",
+                            type -> type.domain() == null ? null : type.domain().byDefault())
                     .nulls(SqlType.LIST, "typacl"),
             CatalogView.of("pg_enum", TypeViews::labels)
                     .bigint("oid", EnumLabel::oid)
@@ -64,7 +83,9 @@ final class TypeViews {
     private static Map<String, Long> routines() {
         Oids oids = new Oids("routine");
         Map<String, Long> routines = new TreeMap<>();
-        Stream.concat(Stream.of("array", "enum", "domain"), Stream.of(PostgresqlType.values()).map(PostgresqlType::typeName))
+        Stream.concat(
+                        Stream.of("array", "enum", "domain"),
+                        Stream.of(PostgresqlType.values()).map(PostgresqlType::typeName))
                 .flatMap(type -> Stream.of(type + "_in", type + "_recv"))
                 .forEach(name -> routines.put(name, oids.next(name)));
         return Collections.unmodifiableMap(routines);

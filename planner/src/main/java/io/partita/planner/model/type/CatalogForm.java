@@ -20,4 +20,3 @@ public enum CatalogForm {
         return this == VECTOR ? SqlType.LIST : SqlType.BIGINT;
     }
 }
-

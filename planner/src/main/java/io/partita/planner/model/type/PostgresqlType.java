@@ -30,7 +30,7 @@ public enum PostgresqlType {
     // No column of a table has these. They occur in queries of the catalog.
     OID("oid", 26, 1028, 4, 'N'),
     INT2VECTOR("int2vector", 22, 1006, -1, 'A'),
-NAME("name", 19, 1003, 64, 'S'),
+    NAME("name", 19, 1003, 64, 'S'),
     CHAR("\"char\"", 18, 1002, 1, 'Z');
 
     private static final String ARRAY = "[]";
@@ -146,5 +146,4 @@ NAME("name", 19, 1003, 64, 'S'),
         }
         return (type == SqlType.LIST ? "_" : "") + of(type, declared).typeName();
     }
-
 }

@@ -17,7 +17,8 @@ public record ValueForm(
         SqlType type,
         int size,
         @Nullable EnumType enumType,
-        @Nullable SqlType element, @Nullable CatalogForm catalog) {
+        @Nullable SqlType element,
+        @Nullable CatalogForm catalog) {
     public static final ValueForm NONE = new ValueForm(SqlType.ANY, 0);
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
@@ -31,9 +32,11 @@ public record ValueForm(
         this(type, size, null, null);
     }
 
-    private ValueForm(SqlType type, int size, @Nullable EnumType enumType, @Nullable SqlType element) { this(type, size, enumType, element, null); }
+    private ValueForm(SqlType type, int size, @Nullable EnumType enumType, @Nullable SqlType element) {
+        this(type, size, enumType, element, null);
+    }
 
-public static ValueForm of(EnumType type) {
+    public static ValueForm of(EnumType type) {
         return new ValueForm(SqlType.ANY, 0, type, null);
     }
 

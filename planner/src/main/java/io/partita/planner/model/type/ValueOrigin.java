@@ -5,8 +5,8 @@ public enum ValueOrigin {
     UNKNOWN,
     /** They lie within a value of the type JSON. */
     JSON_MEMBER,
-/** They are the texts of vectors of the catalog, such as {@code 2 1}. */
-VECTOR_TEXT,
+    /** They are the texts of vectors of the catalog, such as {@code 2 1}. */
+    VECTOR_TEXT,
     /** They were cast to CHAR(n), so blanks at the end of a compared constant do not count. */
     CHAR_CAST,
     /** They are numbers and quoted literals of a set operation or of VALUES, and one of the literals is no number. */

@@ -1,8 +1,5 @@
 package io.partita.planner.execute.operator.tuples;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.partita.planner.model.function.RowFunction;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
@@ -14,12 +11,15 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.function.GeneratedSeries;
+import io.partita.planner.model.function.RowFunction;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ public final class UnnestedTuples implements Cursor<Row> {
                 return null;
             }
             row = (Tuple) next;
-elements = elementsOf(unnest.collection());
+            elements = elementsOf(unnest.collection());
             if (unnest.outer() && !elements.hasNext()) {
                 return with(Element.NONE);
             }
@@ -63,23 +63,32 @@ elements = elementsOf(unnest.collection());
     }
 
     private Iterator<Element> elementsOf(Scalar collection) {
-if (collection instanceof Scalar.Call call && call.function() instanceof GeneratedSeries series) {
-return numbered(series.elements(call.operands(), row, arguments));
-} else if (collection instanceof Scalar.Call call && call.function() == RowFunction.ZIP && call.has(UnnestedTuples::isSeries)) {
-return numbered(zipped(call.operands().stream().map(this::elementsOf).toList()));
-}
-return elements(collection.evaluate(row, arguments));
-}
+        if (collection instanceof Scalar.Call call && call.function() instanceof GeneratedSeries series) {
+            return numbered(series.elements(call.operands(), row, arguments));
+        } else if (collection instanceof Scalar.Call call
+                && call.function() == RowFunction.ZIP
+                && call.has(UnnestedTuples::isSeries)) {
+            return numbered(
+                    zipped(call.operands().stream().map(this::elementsOf).toList()));
+        }
+        return elements(collection.evaluate(row, arguments));
+    }
 
-private static boolean isSeries(Scalar scalar) { return scalar instanceof Scalar.Call call && call.function() instanceof GeneratedSeries; }
+    private static boolean isSeries(Scalar scalar) {
+        return scalar instanceof Scalar.Call call && call.function() instanceof GeneratedSeries;
+    }
 
-/** Makes the rows of {@link RowFunction#ZIP} one by one, because a series may be too long for a list. */
-private static Iterator<AttributeValue> zipped(List<Iterator<Element>> columns) {
-return Stream.generate(() -> columns).takeWhile(all -> all.stream().anyMatch(Iterator::hasNext))
-.<AttributeValue>map(all -> AttributeValue.of(all.stream().map(column -> (column.hasNext() ? column.next() : Element.NONE).value()).toList())).iterator();
-}
+    /** Makes the rows of {@link RowFunction#ZIP} one by one, because a series may be too long for a list. */
+    private static Iterator<AttributeValue> zipped(List<Iterator<Element>> columns) {
+        return Stream.generate(() -> columns)
+                .takeWhile(all -> all.stream().anyMatch(Iterator::hasNext))
+                .<AttributeValue>map(all -> AttributeValue.of(all.stream()
+                        .map(column -> (column.hasNext() ? column.next() : Element.NONE).value())
+                        .toList()))
+                .iterator();
+    }
 
-private Tuple with(Element element) {
+    private Tuple with(Element element) {
         int width = unnest.width();
         @Nullable AttributeValue[] values = Arrays.copyOf(row.values(), width + 2);
         values[width] = element.value();

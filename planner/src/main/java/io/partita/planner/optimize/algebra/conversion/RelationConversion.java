@@ -1,6 +1,5 @@
 package io.partita.planner.optimize.algebra.conversion;
 
-import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -11,6 +10,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
@@ -180,7 +180,8 @@ public final class RelationConversion {
                         .orElse(node);
             } else if (call.function() == ScalarFunctions.EQUAL
                     && call.operands().get(0) instanceof Scalar.Column column
-                    && catalog.view().isKey(column.index()) && CatalogFunction.isStable(call.operands().get(1))) {
+                    && catalog.view().isKey(column.index())
+                    && CatalogFunction.isStable(call.operands().get(1))) {
                 return new RowNode.Catalog(catalog.view(), call.operands().get(1));
             }
         }

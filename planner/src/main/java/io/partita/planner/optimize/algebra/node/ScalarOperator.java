@@ -1,12 +1,12 @@
 package io.partita.planner.optimize.algebra.node;
 
-import io.partita.planner.model.system.CatalogFunction;
 import io.partita.engine.api.expression.Path;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.model.system.CatalogFunction;
 import java.util.List;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.Strong;
@@ -82,7 +82,9 @@ public final class ScalarOperator extends SqlSpecialOperator {
     @Override
     public boolean isDeterministic() {
         // The catalog stays the same throughout an execution, so conditions on it may move into joins.
-return !(meaning instanceof ScalarFunction function) || function.isDeterministic() || function instanceof CatalogFunction;
+        return !(meaning instanceof ScalarFunction function)
+                || function.isDeterministic()
+                || function instanceof CatalogFunction;
     }
 
     @Override

@@ -1,11 +1,12 @@
 package io.partita.tck.sql.pgclients;
 
-import java.util.ArrayList;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.sql.SQLException;
+
 /** What PostgreSQL's JDBC driver lists of the schema, as lines of text. */
 final class PgjdbcListings {
     private static final Set<String> ESTIMATES = Set.of("CARDINALITY", "PAGES");
@@ -33,7 +34,8 @@ final class PgjdbcListings {
         listings.add(database.getProcedures(null, "public", "%"));
         listings.add(database.getTablePrivileges(null, "public", "orders"));
         listings.add(database.getColumnPrivileges(null, "public", "orders", "total"));
-        listings.lines.add(database.getDefaultTransactionIsolation() + " " + database.getSQLKeywords().contains("limit"));
+        listings.lines.add(database.getDefaultTransactionIsolation() + " "
+                + database.getSQLKeywords().contains("limit"));
         return listings.lines;
     }
 
@@ -62,4 +64,3 @@ final class PgjdbcListings {
         return text;
     }
 }
-

@@ -1,27 +1,29 @@
 package io.partita.tck.sql.pgclients;
 
-import java.util.List;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.PostgreSqlServer;
+import io.partita.tck.fixtures.ServingProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
-import io.partita.tck.fixtures.PostgreSqlServer;
-import java.util.Map;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import java.util.HashMap;
 import java.sql.Connection;
-import io.partita.tck.fixtures.ServingProcess;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.io.IOException;
-import org.junit.jupiter.api.AfterAll;
-import io.partita.tck.fixtures.FreePorts;
-import org.junit.jupiter.api.io.TempDir;
 import java.sql.DriverManager;
-import java.sql.Statement;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 /** Real clients take the same steps on Partita and on PostgreSQL, and must print the same. */
 @Tag("psql")
 class PostgresqlClientsTest {
@@ -38,9 +40,14 @@ class PostgresqlClientsTest {
     @BeforeAll
     static void start() throws Exception {
         int port = FreePorts.one();
-        partita = new ServingProcess(FreePorts.one(), directory.resolve("server.log"), List.of("server", "--memory", "--no-auth", "--pg-port=" + port)).start("-XX:TieredStopAtLevel=1");
+        partita = new ServingProcess(
+                        FreePorts.one(),
+                        directory.resolve("server.log"),
+                        List.of("server", "--memory", "--no-auth", "--pg-port=" + port))
+                .start("-XX:TieredStopAtLevel=1");
         postgresql = PostgreSqlServer.start();
-        try (Connection connection = postgresql.connect(""); Statement statement = connection.createStatement()) {
+        try (Connection connection = postgresql.connect("");
+                Statement statement = connection.createStatement()) {
             statement.execute("CREATE DATABASE partita");
         }
         ofPostgresql = new HashMap<>(postgresql.environment());
@@ -76,7 +83,10 @@ class PostgresqlClientsTest {
     }
 
     private static List<String> listings(Map<String, String> server) throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + server.get("PGPORT") + "/partita", server.get("PGUSER"), server.get("PGPASSWORD"))) {
+        try (Connection connection = DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + server.get("PGPORT") + "/partita",
+                server.get("PGUSER"),
+                server.get("PGPASSWORD"))) {
             return PgjdbcListings.of(connection.getMetaData());
         }
     }
@@ -92,13 +102,20 @@ class PostgresqlClientsTest {
     private static List<String> run(List<String> command, Map<String, String> server) throws Exception {
         Path output = Files.createTempFile(directory, "client", ".out");
         Path errors = Files.createTempFile(directory, "client", ".err");
-        ProcessBuilder builder = new ProcessBuilder(command).directory(SCRIPTS.toFile()).redirectOutput(output.toFile()).redirectError(errors.toFile());
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(SCRIPTS.toFile())
+                .redirectOutput(output.toFile())
+                .redirectError(errors.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("PG"));
         builder.environment().putAll(server);
         Process client = builder.start();
         try {
-            assertThat(client.waitFor(10, TimeUnit.MINUTES)).as("%s ends", command).isTrue();
-            assertThat(client.exitValue()).as("%s: %s", command, Files.readString(errors)).isZero();
+            assertThat(client.waitFor(10, TimeUnit.MINUTES))
+                    .as("%s ends", command)
+                    .isTrue();
+            assertThat(client.exitValue())
+                    .as("%s: %s", command, Files.readString(errors))
+                    .isZero();
             return Files.readAllLines(output);
         } finally {
             client.destroyForcibly();

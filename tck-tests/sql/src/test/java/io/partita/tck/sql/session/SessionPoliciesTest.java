@@ -167,30 +167,34 @@ class SessionPoliciesTest {
     }
 
     @Test
-void theCatalogShowsOnlyWhatThePolicyAllows() throws Exception {
-run(owner, "CREATE VIEW wages AS SELECT pay FROM staff", "CREATE SEQUENCE hidden");
-String policy = """
+    void theCatalogShowsOnlyWhatThePolicyAllows() throws Exception {
+        run(owner, "CREATE VIEW wages AS SELECT pay FROM staff", "CREATE SEQUENCE hidden");
+        String policy = """
     {"Version": "2012-10-17", "Statement": [
       {"Effect": "Allow", "Action": ["dynamodb:Describe*", "dynamodb:List*"], "Resource": "*"},
       {"Effect": "Allow", "Action": "dynamodb:*", "Resource": "arn:aws:dynamodb:*:*:table/partita_views"},
       {"Effect": "Deny", "Action": "dynamodb:*", "Resource": "arn:aws:dynamodb:*:*:table/staff"}]}
     """;
-String relations = "SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY 1";
-assertThat(run(owner, relations)).contains("staff_pkey", "wages", "hidden");
-String staff = run(owner, "SELECT to_regclass('staff')::oid");
-change(all -> all.putPolicy("own", policy));
-try (Connection user = connect(anna, "server&dialect=postgresql")) {
-assertThat(run(user, relations)).isEqualTo("notes notes_pkey shared shared_pkey vault vault_pkey");
-assertThat(run(user, "SELECT attname FROM pg_attribute WHERE attrelid IN ('vault'::regclass, " + staff + ")")).isEqualTo("id");
-assertThat(run(user, "SELECT to_regclass('staff'), " + staff + "::regclass")).isEqualTo("null " + staff);
+        String relations = "SELECT relname FROM pg_class WHERE relnamespace = 'public'::regnamespace ORDER BY 1";
+        assertThat(run(owner, relations)).contains("staff_pkey", "wages", "hidden");
+        String staff = run(owner, "SELECT to_regclass('staff')::oid");
+        change(all -> all.putPolicy("own", policy));
+        try (Connection user = connect(anna, "server&dialect=postgresql")) {
+            assertThat(run(user, relations)).isEqualTo("notes notes_pkey shared shared_pkey vault vault_pkey");
+            assertThat(run(
+                            user,
+                            "SELECT attname FROM pg_attribute WHERE attrelid IN ('vault'::regclass, " + staff + ")"))
+                    .isEqualTo("id");
+            assertThat(run(user, "SELECT to_regclass('staff'), " + staff + "::regclass"))
+                    .isEqualTo("null " + staff);
 
-change(all -> all.putPolicy("own", policy.replace("List*", "ListTags*")));
-assertThat(run(user, relations)).isEmpty();
-assertThat(run(user, "SELECT to_regclass('notes')")).isEqualTo("notes");
-}
-}
+            change(all -> all.putPolicy("own", policy.replace("List*", "ListTags*")));
+            assertThat(run(user, relations)).isEmpty();
+            assertThat(run(user, "SELECT to_regclass('notes')")).isEqualTo("notes");
+        }
+    }
 
-@Test
+    @Test
     void aPolicyAppliesToEveryItemAndSample() throws Exception {
         assertThat(DESCRIBING.stream().map(text -> answer(owner, text)))
                 .anyMatch(shown -> shown.contains("secret_name"));
