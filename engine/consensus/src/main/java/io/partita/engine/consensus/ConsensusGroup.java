@@ -52,7 +52,7 @@ public interface ConsensusGroup extends ReplicationGroup {
      */
     void handOver();
 
-    /** The term of this member, which has voted in no later one. It is 0 if reads need no witness: with leases, or in a group of one. */
+    /** The term of this member, which has voted in no later one. It is 0 with leases, whose reads need no witness. */
     long witnessTerm();
 
     /**

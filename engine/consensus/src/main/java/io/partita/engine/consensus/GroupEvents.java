@@ -17,6 +17,6 @@ interface GroupEvents {
     /** This member follows another one from here on. */
     void onFollowing();
 
-    /** Where terms and committed members are noted. */
+    /** Where the terms of this member are noted. */
     MemberTerms terms();
 }

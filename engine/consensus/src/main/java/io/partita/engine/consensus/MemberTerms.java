@@ -1,22 +1,13 @@
 package io.partita.engine.consensus;
 
-import com.alipay.sofa.jraft.Node;
-import com.alipay.sofa.jraft.entity.PeerId;
-import java.util.Collection;
-import java.util.List;
-import java.util.Set;
-
-/** What a member knows of its terms and its group, for {@link ConsensusGroup#beginWitnessedBarrier}. Safe for any number of threads. */
+/** The terms of a member, which JRaft does not show. Safe for any number of threads. */
 final class MemberTerms {
-    private static final int MOST_MEMBERS = 3;
-
-    private volatile long durable;
+    private volatile long stored;
     private volatile long led;
-    private volatile Set<PeerId> members = Set.of();
 
-    /** The member has stored a term, and has not voted in it yet. */
+    /** The member has stored a term. No vote in that term has left it yet. */
     void stored(long term) {
-        durable = term;
+        stored = term;
     }
 
     /** The member leads, and has applied an entry of its own term. */
@@ -24,30 +15,12 @@ final class MemberTerms {
         led = term;
     }
 
-    void committed(Collection<PeerId> configuration) {
-        members = Set.copyOf(configuration);
+    long current() {
+        return stored;
     }
 
-    long witnessTerm() {
-        return members.size() > 1 ? durable : 0;
-    }
-
-    /** While the members change, a majority of both configurations is needed, so no single witness is enough. */
-    boolean isConfirmed(Node node, PeerId witness, long term) {
-        Set<PeerId> committed = members;
-        PeerId self = node.getNodeId().getPeerId();
-        if (term != led
-                || committed.size() > MOST_MEMBERS
-                || witness.equals(self)
-                || !committed.contains(witness)
-                || !committed.contains(self)) {
-            return false;
-        }
-        try {
-            List<PeerId> latest = node.listPeers();
-            return latest.size() == committed.size() && committed.containsAll(latest) && term == durable;
-        } catch (IllegalStateException notLeading) {
-            return false;
-        }
+    /** Whether the member has begun to lead in a term, and knows no later one. */
+    boolean hasLed(long term) {
+        return term == led && term == stored;
     }
 }

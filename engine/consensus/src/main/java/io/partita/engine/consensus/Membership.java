@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ public final class Membership {
     private final String group;
     private final Node node;
     private final Duration patience;
+    private final AtomicLong begunChanges = new AtomicLong();
+    private final AtomicLong endedChanges = new AtomicLong();
 
     Membership(String group, Node node, Duration patience) {
         this.group = group;
@@ -55,6 +58,24 @@ public final class Membership {
         } catch (IllegalStateException e) {
             throw GroupFailures.notLeader(group, leader());
         }
+    }
+
+    /** Whether this member leads, and is a majority together with another one. That is never so during a change, which needs two majorities. */
+    boolean isMajorityWith(HostAndPort other) {
+        long ended = endedChanges.get();
+        List<PeerId> members;
+        try {
+            members = node.listPeers();
+        } catch (IllegalStateException notLeading) {
+            return false;
+        }
+        PeerId self = node.getNodeId().getPeerId();
+        PeerId peer = PeerIds.of(other);
+        int votes = 0;
+        for (PeerId member : members) {
+            votes += member.equals(self) || member.equals(peer) ? 1 : 0;
+        }
+        return votes > members.size() / 2 && begunChanges.get() == ended;
     }
 
     /** Adds a member when it has caught up. The member must have been opened without founders. */
@@ -95,7 +116,12 @@ public final class Membership {
     private void change(Consumer<Closure> action) {
         checkLeads();
         CompletableFuture<Status> outcome = new CompletableFuture<>();
-        action.accept(outcome::complete);
+        begunChanges.incrementAndGet();
+        action.accept(end -> {
+            if (outcome.complete(end)) {
+                endedChanges.incrementAndGet();
+            }
+        });
         Status status = await(outcome);
         if (!status.isOk()) {
             throw GroupFailures.ofMembership(group, status);

@@ -323,13 +323,16 @@ public final class RaftGroup implements ConsensusGroup {
 
     @Override
     public long witnessTerm() {
-        return options.leaseReads() == null ? state.terms().witnessTerm() : 0;
+        return options.leaseReads() == null ? state.terms().current() : 0;
     }
 
     @Override
     public Pending<@Nullable Void> beginWitnessedBarrier(HostAndPort witness, long term) {
         checkOpen();
-        if (!state.terms().isConfirmed(node, PeerIds.of(witness), term)) {
+        // The term is read twice, so that the members are those of this leadership.
+        if (!state.terms().hasLed(term)
+                || !membership.isMajorityWith(witness)
+                || !state.terms().hasLed(term)) {
             return Pending.refused();
         }
         // A follower may have applied and shown an entry that this member has yet to apply.

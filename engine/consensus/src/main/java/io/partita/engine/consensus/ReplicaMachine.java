@@ -147,7 +147,7 @@ final class ReplicaMachine implements StateMachine {
 
     @Override
     public void onConfigurationCommitted(Configuration members) {
-        events.terms().committed(members.listPeers());
+        // Callers ask the member for the other members when they need them.
     }
 
     @Override

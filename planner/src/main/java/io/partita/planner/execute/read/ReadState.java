@@ -12,6 +12,8 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +33,15 @@ public final class ReadState implements AutoCloseable {
     /** The state of an optimistic attempt, or null. */
     private final @Nullable Snapshot attempt;
 
-    /** The store at which the run is first tried without a snapshot, or null. */
-    private final @Nullable ItemStore optimistic;
+    /** Null unless the run is first tried without a snapshot. */
+    private final @Nullable Trial optimistic;
 
     private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /** Whether a request with a state of its own would only repeat the attempts of the run. */
+    private volatile boolean hasTriedIndexes;
+
+    private record Trial(ItemStore store, PlanAccesses accesses) {}
 
     private enum Use {
         /** The statement only keeps the snapshot of its transaction open, which chooses the reads that use it. */
@@ -51,7 +58,7 @@ public final class ReadState implements AutoCloseable {
     }
 
     private ReadState(
-            @Nullable SharedSnapshot snapshot, Use use, @Nullable Snapshot attempt, @Nullable ItemStore optimistic) {
+            @Nullable SharedSnapshot snapshot, Use use, @Nullable Snapshot attempt, @Nullable Trial optimistic) {
         this.snapshot = snapshot;
         this.use = use;
         this.attempt = attempt;
@@ -81,7 +88,7 @@ public final class ReadState implements AutoCloseable {
                 new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age, age, mayPause)),
                 accesses.isSingle() && mayPause ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
                 null,
-                isCluster && all.stream().noneMatch(ReadState::isLongScan) ? store : null);
+                isCluster && all.stream().noneMatch(ReadState::isLongScan) ? new Trial(store, accesses) : null);
     }
 
     private static boolean isLongScan(TableAccess access) {
@@ -95,7 +102,11 @@ public final class ReadState implements AutoCloseable {
     }
 
     <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
-        return optimistic == null ? null : optimistic.readOptimistically(reading);
+        Trial trial = Objects.requireNonNull(optimistic);
+        return trial.store().readOptimistically(state -> {
+            hasTriedIndexes = !trial.accesses().indexes().values().stream().allMatch(Set::isEmpty);
+            return reading.apply(state);
+        });
     }
 
     /** Whether accesses have to see one state. In a cluster, eventually consistent reads of document tables keep their speed instead. */
@@ -121,7 +132,7 @@ public final class ReadState implements AutoCloseable {
 
     /** Whether a request that may be the only one of its access can read a state of its own. */
     boolean allowsOwnState() {
-        return snapshot != null && use == Use.AFTER_ONE_REQUEST && !snapshot.wasAskedFor();
+        return snapshot != null && use == Use.AFTER_ONE_REQUEST && !hasTriedIndexes && !snapshot.wasAskedFor();
     }
 
     @Override

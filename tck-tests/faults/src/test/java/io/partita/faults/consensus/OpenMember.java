@@ -72,7 +72,7 @@ final class OpenMember implements ConsensusGroup {
 
     @Override
     public long witnessTerm() {
-        return set.majority() > 1 ? member.term() : 0;
+        return member.term();
     }
 
     @Override

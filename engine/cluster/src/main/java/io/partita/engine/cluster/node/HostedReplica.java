@@ -19,6 +19,7 @@ import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.metadata.FeatureLevel;
+import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
@@ -145,7 +146,8 @@ final class HostedReplica implements WitnessedGroup.Leader, AutoCloseable {
 
     @Override
     public boolean needsWitness() {
-        return witnessTerm() > 0 && group.isLeader();
+        ReplicaSetMembers members = metadata.state().set(group.replica().replicaSetId());
+        return members != null && members.nodes().size() > 1 && witnessTerm() > 0 && group.isLeader();
     }
 
     @Override
