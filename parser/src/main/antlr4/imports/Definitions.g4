@@ -25,7 +25,7 @@ alter
     : ALTER TABLE ifExists? ONLY? identifier alteration (COMMA alteration)*
     | ALTER SEQUENCE ifExists? identifier (numbering | RENAME TO identifier)
     | ALTER (INDEX | VIEW) ifExists? identifier (RENAME TO identifier | SET LPAREN option (COMMA option)* RPAREN)
-    | ALTER (TYPE | DOMAIN) identifier (RENAME TO identifier | labelChange)
+    | ALTER (TYPE | DOMAIN) identifier (RENAME TO identifier | labelChange | domainChange)
     | RENAME TABLE identifier TO identifier
     ;
 
@@ -230,7 +230,8 @@ columnChange
     | SET NULL
     | ADD identity
     | DROP (IDENTITY | EXPRESSION) ifExists?
-    | RESTART WITH? signedInteger
+    | RESTART (WITH? signedInteger)?
+    | SET GENERATED (ALWAYS | BY DEFAULT)
     | RENAME TO identifier
     | (SET DATA)? TYPE columnType collation? (USING expression)?
     | columnType (NOT? NULL)?
@@ -246,6 +247,16 @@ place
 createType
     : TYPE identifier AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
     | DOMAIN identifier AS? columnType columnConstraint*
+    ;
+
+domainChange
+    : SET DEFAULT arithmetic
+    | DROP DEFAULT
+    | (SET | DROP) NOT NULL
+    | ADD (CONSTRAINT identifier)? check
+    | DROP CONSTRAINT ifExists? identifier dependents?
+    | RENAME CONSTRAINT identifier TO identifier
+    | VALIDATE CONSTRAINT identifier
     ;
 
 labelChange

@@ -3,6 +3,7 @@ package io.partita.jdbc;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyLoad;
 import io.partita.jdbc.copy.CopyOutput;
+import io.partita.jdbc.copy.InlineCopy;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.DescribedTypes;
@@ -27,6 +28,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.io.Reader;
+import java.io.StringReader;
 import java.io.Writer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -523,12 +525,20 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
 
     private boolean executeText(@Nullable String sql, KeyColumns keys) throws SQLException {
         requireTakesText();
+        InlineCopy copy = InlineCopy.of(sql);
+        if (copy != null) {
+            copyIn(copy.statement(), new StringReader(copy.rows()));
+            return false;
+        }
         return executing(begun -> run(prepared(sql, keys), NO_PARAMETERS, begun));
     }
 
     private long countText(@Nullable String sql, KeyColumns keys) throws SQLException {
         requireTakesText();
-        return executing(begun -> count(prepared(sql, keys), NO_PARAMETERS, begun));
+        InlineCopy copy = InlineCopy.of(sql);
+        return copy != null
+                ? copyIn(copy.statement(), new StringReader(copy.rows()))
+                : executing(begun -> count(prepared(sql, keys), NO_PARAMETERS, begun));
     }
 
     private KeyedQuery prepared(@Nullable String sql, KeyColumns keys) throws SQLException {

@@ -243,9 +243,20 @@ final class ExpressionFormatter {
     /** From the left: on the right, the same strength is not enough. */
     private void arithmetic(Arithmetic arithmetic) {
         Strength strength = Strength.of(arithmetic);
-        expression(arithmetic.left(), strength);
+        enclosedIf(
+                Strength.of(arithmetic.left()).compareTo(strength) < 0 || showsArrow(arithmetic.left()),
+                arithmetic.left());
         sql.add(" ").add(arithmetic.operator().symbol()).add(" ");
-        enclosedIf(Strength.of(arithmetic.right()).compareTo(strength) <= 0, arithmetic.right());
+        enclosedIf(
+                Strength.of(arithmetic.right()).compareTo(strength) <= 0 || showsArrow(arithmetic.right()),
+                arithmetic.right());
+    }
+
+    /** The dialects give an arrow different strengths. */
+    private boolean showsArrow(Expression operand) {
+        return keepsArrows
+                && Arrows.steps(operand instanceof Cast cast ? cast.operand() : operand).stream()
+                        .anyMatch(Arrows::isArrow);
     }
 
     private void joined(List<Expression> operands, String operator, Strength needed) {

@@ -172,6 +172,7 @@ final class StatementDispatch {
                                 .string(rename.label().value())
                                 .add(" TO ")
                                 .string(rename.newLabel().value()))
+                .on(Statement.AlterDomain.class, (f, alter) -> new AlterationFormatter(f.formatters).domain(alter))
                 .on(
                         Statement.RenameType.class,
                         (f, rename) -> f.formatters.definitions().rename("TYPE", false, rename.type(), rename.name()))

@@ -452,6 +452,20 @@ final class RandomStatements {
                 NONE);
     }
 
+    private Statement alterDomain(Identifier domain) {
+        return new Statement.AlterDomain(
+                domain,
+                dice.pick(new Alteration[] {
+                    new Alteration.SetDefault(
+                            domain, dice.maybe(50, () -> new Expression.StringLiteral("it's", NONE)), NONE),
+                    new Alteration.SetNotNull(domain, dice.chance(50), NONE),
+                    new Alteration.DropConstraint(dice.chance(50), Optional.of(dice.name()), false, NONE),
+                    new Alteration.RenameConstraint(dice.name(), dice.name(), NONE),
+                    new Alteration.ValidateConstraint(dice.name(), NONE)
+                }),
+                NONE);
+    }
+
     private Statement ofPostgresql() {
         Expression.StringLiteral label = new Expression.StringLiteral("it's", NONE);
         return dice.pick(new Statement[] {
@@ -461,6 +475,7 @@ final class RandomStatements {
             new Statement.RenameLabel(dice.name(), label, label, NONE),
             new Statement.DropSeveral(
                     dice.list(2, 3, () -> new Statement.DropSequence(true, dice.name(), true, NONE)), NONE),
+            alterDomain(dice.name()),
             new Statement.RenameType(dice.name(), dice.name(), NONE),
             new Statement.DropType(dice.chance(50), dice.list(1, 2, dice::name), dice.chance(50), NONE),
             new Statement.SetConstraints(dice.list(0, 2, dice::name), dice.chance(50), NONE),
@@ -468,6 +483,8 @@ final class RandomStatements {
                     false,
                     dice.name(),
                     List.of(
+                            new Alteration.SetGeneration(dice.name(), dice.chance(50), NONE),
+                            new Alteration.RestartIdentity(dice.name(), dice.maybe(50, () -> 7L), NONE),
                             new Alteration.DropExpression(dice.chance(50), dice.name(), NONE),
                             new Alteration.AdoptIndex(dice.maybe(50, dice::name), dice.chance(50), dice.name(), NONE),
                             new Alteration.SetTiming(dice.name(), dice.pick(ConstraintClause.Timing.values()), NONE),

@@ -22,7 +22,9 @@ import io.partita.planner.model.expression.OperandTypes;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.StatementClock;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import java.time.Instant;
@@ -149,6 +151,7 @@ public final class PreparedQuery {
      * @throws QueryException if it is refused or fails
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution) {
+        setClock(execution, null);
         return execute(parameters, execution, engine.executor());
     }
 
@@ -158,6 +161,7 @@ public final class PreparedQuery {
      * @throws QueryException as {@link #execute(List, Execution)}
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
+        setClock(execution, transaction);
         if (transaction.readsEarlierState(true)) {
             // Another process may have declared the name since, and the earlier rows would read as NULL in it.
             for (SqlTable table : current().samples().withUndeclaredNames()) {
@@ -169,6 +173,14 @@ public final class PreparedQuery {
                 isInsert(),
                 execution.options().transactions(),
                 store -> execute(parameters, execution, engine.executor().in(transaction, store)));
+    }
+
+    private void setClock(Execution execution, @Nullable Transaction transaction) {
+        if (options.dialect().has(Meaning.TRANSACTION_TIME)) {
+            Instant now = engine.clock().instant();
+            execution.setClock(
+                    new StatementClock(engine.clock(), now, transaction == null ? now : transaction.start(now)));
+        }
     }
 
     private boolean isInsert() {
@@ -196,7 +208,9 @@ public final class PreparedQuery {
                         && execution.tally().requests() == requests) {
                     engine.catalog().invalidateAll();
                 } else {
-                    throw failure;
+                    throw statement.literals().isEmpty()
+                            ? failure
+                            : engine.compiler().placed(failure, text, options);
                 }
             }
             statement = current();
@@ -260,6 +274,7 @@ public final class PreparedQuery {
      * @return the count of each, or why it failed
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        setClock(execution, null);
         List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
         Contention contention = null;
         for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
@@ -297,6 +312,7 @@ public final class PreparedQuery {
     /** The same in a transaction, which keeps what the others have written when one fails. */
     public List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
+        setClock(execution, transaction);
         if (plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write())) {
             return transaction.execute(
                     text,
@@ -364,7 +380,9 @@ public final class PreparedQuery {
     private Arguments arguments(
             CompiledStatement statement, List<@Nullable AttributeValue> parameters, Execution execution) {
         refuseNulls(statement.parameters(), parameters);
-        Instant now = engine.clock().instant();
+        Instant now = execution.clock() == null
+                ? engine.clock().instant()
+                : execution.clock().transaction();
         if (statement.literals().isEmpty()) {
             return Arguments.of(parameters, now, execution);
         }

@@ -35,7 +35,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
         ColumnDescription description = column(column);
         JdbcType type = types[column - 1];
         if (type == null) {
-            type = lookup.of(description);
+            type = lookup.of(description).inForm(description.form(), columns.mapping());
             types[column - 1] = type;
         }
         return type;
@@ -44,7 +44,9 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
     /** Without name and size. Frameworks ask this of every result, and a planned type needs no lookup. */
     private JdbcType plainType(int column) throws SQLException {
         SqlType planned = column(column).type();
-        return planned == SqlType.ANY ? type(column) : JdbcType.of(planned, columns.mapping());
+        return planned == SqlType.ANY
+                ? type(column)
+                : JdbcType.of(planned, columns.mapping()).inForm(column(column).form(), columns.mapping());
     }
 
     @Override

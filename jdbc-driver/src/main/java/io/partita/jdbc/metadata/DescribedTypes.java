@@ -16,6 +16,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -103,10 +104,11 @@ public final class DescribedTypes {
         for (ColumnDefinition declared : declarations) {
             if (declared.name().equals(column.name())) {
                 return JdbcType.of(
-                        column.type(),
-                        mapping,
-                        DeclaredType.of(declared),
-                        declared.byDefault() instanceof ColumnDefault.Identity);
+                                column.type(),
+                                mapping,
+                                DeclaredType.of(declared),
+                                declared.byDefault() instanceof ColumnDefault.Identity)
+                        .inForm(column.enumType() == null ? ValueForm.NONE : ValueForm.of(column.enumType()), mapping);
             }
         }
         return JdbcType.of(column.type(), mapping);

@@ -4,6 +4,7 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
 import java.sql.Array;
 import java.sql.Date;
@@ -69,6 +70,24 @@ public record JdbcType(String name, int code, Class<?> javaClass, int precision,
                                 ? declared.name()
                                 : declared.element().name() + "[]",
                         mapping);
+    }
+
+    /** The type with what only the form of its values says: the name of an enum, or that the text is padded. */
+    public JdbcType inForm(ValueForm form, TypeMapping mapping) {
+        if (!mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
+            return this;
+        } else if (form.enumType() != null) {
+            return new JdbcType(
+                    (code == Types.ARRAY ? "_" : "") + form.enumType().name(),
+                    code,
+                    javaClass,
+                    precision,
+                    scale,
+                    isIdentity);
+        }
+        return form.type() == SqlType.STRING && form.element() == null
+                ? new JdbcType("bpchar", Types.CHAR, javaClass, form.size(), 0)
+                : this;
     }
 
     private JdbcType named(SqlType type, String declared, TypeMapping mapping) {

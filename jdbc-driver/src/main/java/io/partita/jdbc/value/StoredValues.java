@@ -80,9 +80,26 @@ public final class StoredValues {
             return value;
         } else if (object instanceof Array array) {
             return of(array.getArray(), depth, zone);
+        } else if (isPgObject(object.getClass())) {
+            return of(textOfPgObject(object), depth, zone);
         }
         AttributeValue text = text(object, zone);
         return text == null ? StoredContainers.of(object, depth, zone) : text;
+    }
+
+    /** Programs for PostgreSQL wrap JSON, labels and intervals in this class of its driver, on which Partita does not depend. */
+    private static boolean isPgObject(@Nullable Class<?> type) {
+        return type != null
+                && (type.getName().equals("org.postgresql.util.PGobject") || isPgObject(type.getSuperclass()));
+    }
+
+    private static @Nullable Object textOfPgObject(Object object) throws SQLException {
+        try {
+            return object.getClass().getMethod("getValue").invoke(object);
+        } catch (ReflectiveOperationException unreadable) {
+            throw SqlErrors.of(
+                    SqlState.NO_SUCH_CONVERSION, "the value of the PGobject cannot be read; bind its text", unreadable);
+        }
     }
 
     private static AttributeValue number(Number number) throws SQLException {

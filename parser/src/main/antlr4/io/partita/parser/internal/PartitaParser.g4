@@ -313,8 +313,12 @@ operand
 castStep
     : DOUBLE_COLON typeName
     | (ARROW | TEXT_ARROW | PATH_ARROW) (STRING | MINUS? INTEGER | PARAMETER | collection | parenthesized | list | cast)
-    | SUBSCRIPT_OPEN (low=arithmetic (COLON high=arithmetic?)? | COLON high=arithmetic?) RBRACKET pathStep*
+    | subscript
     | AT_ZONE (literal | PARAMETER | collection | parenthesized)
+    ;
+
+subscript
+    : SUBSCRIPT_OPEN (low=arithmetic (COLON high=arithmetic?)? | COLON high=arithmetic?) RBRACKET pathStep*
     ;
 
 collection
@@ -548,7 +552,7 @@ assignments
     ;
 
 assignment
-    : path EQUAL expression
+    : path subscript* EQUAL expression
     | LPAREN path (COMMA path)* RPAREN EQUAL (ROW? parenthesized | QUERY_OPEN query RPAREN)
     ;
 

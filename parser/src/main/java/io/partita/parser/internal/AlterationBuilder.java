@@ -139,6 +139,8 @@ final class AlterationBuilder {
     private List<Alteration> changes(Identifier column, PartitaParser.ColumnChangeContext change) {
         if (change.columnType() != null) {
             return typeChange(column, change);
+        } else if (change.GENERATED() != null) {
+            return List.of(new Alteration.SetGeneration(column, change.ALWAYS() != null, position));
         } else if (change.DEFAULT() != null) {
             return List.of(new Alteration.SetDefault(
                     column,
@@ -150,7 +152,7 @@ final class AlterationBuilder {
             return List.of(new Alteration.DropExpression(change.ifExists() != null, column, position));
         } else if (change.RESTART() != null) {
             return List.of(new Alteration.RestartIdentity(
-                    column, builders.numberings().number(change.signedInteger()), position));
+                    column, Optional.ofNullable(change.signedInteger()).map(builders.numberings()::number), position));
         }
         return List.of(
                 change.RENAME() != null

@@ -27,7 +27,7 @@ final class Builders {
                 spelling.isPostgresql() && !ForeignSpellings.storesExpressions(tokens));
         aliases = new NameBuilder(source, spelling.isPostgresql());
         literals = new LiteralBuilder(source, tokens, this);
-        expressions = new ExpressionBuilder(source, this);
+        expressions = new ExpressionBuilder(source, this, spelling.isPostgresql());
         predicates = new PredicateBuilder(source, this);
         calls = new CallBuilder(source, this);
         windows = new WindowBuilder(source, this);

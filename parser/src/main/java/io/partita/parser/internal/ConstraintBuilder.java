@@ -77,8 +77,7 @@ final class ConstraintBuilder {
                 .map(unused -> clause(name, new ConstraintClause.Primary(List.of(column)), List.of(), declaration));
     }
 
-    private ConstraintClause check(
-            Optional<Identifier> name, PartitaParser.CheckContext check, ParserRuleContext whole) {
+    ConstraintClause check(Optional<Identifier> name, PartitaParser.CheckContext check, ParserRuleContext whole) {
         return clause(
                 name,
                 new ConstraintClause.Check(builders.expressions().parenthesized(check.parenthesized())),

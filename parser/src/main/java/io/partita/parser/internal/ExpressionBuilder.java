@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.AssignedPart;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.And;
 import io.partita.parser.syntax.Expression.Cast;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class ExpressionBuilder {
     private final Source source;
     private final Builders builders;
+    private final boolean isPostgresql;
 
-    ExpressionBuilder(Source source, Builders builders) {
+    ExpressionBuilder(Source source, Builders builders, boolean isPostgresql) {
+        this.isPostgresql = isPostgresql;
         this.source = source;
         this.builders = builders;
     }
@@ -101,16 +104,21 @@ final class ExpressionBuilder {
         if (context.getChildCount() == 1) {
             return operand((PartitaParser.OperandContext) context.getChild(0));
         }
-        return new OperatorPrecedence(source, this).group(context);
+        return new OperatorPrecedence(source, this, isPostgresql).group(context);
     }
 
     Expression operand(PartitaParser.OperandContext context) {
+        return operand(context, context.getChildCount());
+    }
+
+    /** An operand without its children from an index on. */
+    Expression operand(PartitaParser.OperandContext context, int end) {
         int at = 0;
         while (context.getChild(at) instanceof TerminalNode sign
                 && sign.getSymbol().getType() != PartitaParser.PARAMETER) {
             at++;
         }
-        Expression operand = unsigned(context, at);
+        Expression operand = unsigned(context, at, end);
         for (int i = at - 1; i >= 0; i--) {
             Token sign = ((TerminalNode) context.getChild(i)).getSymbol();
             operand = sign.getType() == PartitaParser.BIT_NOT
@@ -128,28 +136,29 @@ final class ExpressionBuilder {
     }
 
     /** The value at an index with the steps and casts behind it. */
-    private Expression unsigned(PartitaParser.OperandContext context, int at) {
-        int end = context.getChildCount();
-        if (!(context.getChild(end - 1) instanceof PartitaParser.CastStepContext)) {
-            return uncast(context, at, end);
-        }
+    private Expression unsigned(PartitaParser.OperandContext context, int at, int end) {
         int casts = end;
         while (context.getChild(casts - 1) instanceof PartitaParser.CastStepContext) {
             casts--;
         }
-        Expression cast = uncast(context, at, casts);
-        for (int i = casts; i < end; i++) {
+        return withSteps(uncast(context, at, casts), first(context.getChild(at)), context, casts, end);
+    }
+
+    /** Applies the casts, arrows and subscripts between two indexes of an operand to a value that begins at a token. */
+    Expression withSteps(Expression value, Token first, PartitaParser.OperandContext context, int from, int end) {
+        Expression cast = value;
+        for (int i = from; i < end; i++) {
             PartitaParser.CastStepContext step = (PartitaParser.CastStepContext) context.getChild(i);
-            Position position = source.position(first(context.getChild(at)), step.stop);
-            if (step.SUBSCRIPT_OPEN() != null) {
-                cast = subscript(cast, step, position);
+            Position position = source.position(first, step.stop);
+            if (step.subscript() != null) {
+                cast = subscript(cast, step.subscript(), position);
                 continue;
             } else if (hasComputedKey(step)) {
                 Expression key = key(step);
                 while (context.getChild(i + 1) instanceof PartitaParser.CastStepContext next
                         && next.typeName() != null) {
                     key = new Cast(key, builders.names().type(next.typeName()), false, key.position());
-                    position = source.position(first(context.getChild(at)), next.stop);
+                    position = source.position(first, next.stop);
                     i++;
                 }
                 cast = operator(step.start, cast, key, position);
@@ -180,7 +189,7 @@ final class ExpressionBuilder {
     }
 
     /** The value after an arrow or AT TIME ZONE. */
-    private Expression key(PartitaParser.CastStepContext step) {
+    Expression key(PartitaParser.CastStepContext step) {
         Position at = source.position(first(step.getChild(1)), step.stop);
         if (step.STRING() != null) {
             return new Expression.StringLiteral(LiteralBuilder.unquote(source.text(step.stop)), at);
@@ -200,19 +209,43 @@ final class ExpressionBuilder {
     }
 
     /** {@code a[i]} and {@code a[i:j]}, with the steps after them. */
-    private Expression subscript(Expression base, PartitaParser.CastStepContext step, Position position) {
-        List<Expression> arguments = new ArrayList<>(
-                List.of(base, step.low == null ? new NumberLiteral(BigDecimal.ONE, position) : arithmetic(step.low)));
-        if (step.COLON() != null) {
-            arguments.add(
-                    step.high == null
-                            ? new NumberLiteral(BigDecimal.valueOf(Integer.MAX_VALUE), position)
-                            : arithmetic(step.high));
-        }
-        Expression element = call("SUBSCRIPT", step.start, arguments, position);
-        List<PathStep> steps = builders.names()
-                .steps(step, step.getChildCount() - step.pathStep().size(), step.getChildCount());
+    private Expression subscript(Expression base, PartitaParser.SubscriptContext step, Position position) {
+        Expression element = call(
+                "SUBSCRIPT",
+                step.start,
+                Stream.concat(Stream.of(base), bounds(step).stream()).toList(),
+                position);
+        List<PathStep> steps = stepsAfter(step);
         return steps.isEmpty() ? element : new StepInto(element, steps, position);
+    }
+
+    /** The one value of a subscript, or the two of a slice. */
+    private List<Expression> bounds(PartitaParser.SubscriptContext step) {
+        Position at = source.position(step);
+        Expression low = step.low == null ? new NumberLiteral(BigDecimal.ONE, at) : arithmetic(step.low);
+        return step.COLON() == null
+                ? List.of(low)
+                : List.of(
+                        low,
+                        step.high == null
+                                ? new NumberLiteral(BigDecimal.valueOf(Integer.MAX_VALUE), at)
+                                : arithmetic(step.high));
+    }
+
+    private List<PathStep> stepsAfter(PartitaParser.SubscriptContext step) {
+        return builders.names()
+                .steps(step, step.getChildCount() - step.pathStep().size(), step.getChildCount());
+    }
+
+    /** The value of an assignment, with the computed subscripts of its target. */
+    Expression assigned(PartitaParser.AssignmentContext context) {
+        List<Expression> subscripts = new ArrayList<>();
+        for (PartitaParser.SubscriptContext step : context.subscript()) {
+            List<Expression> bounds = bounds(step);
+            subscripts.add(bounds.size() == 1 ? bounds.get(0) : new RowValue(bounds, source.position(step)));
+            stepsAfter(step).forEach(literal -> subscripts.add(AssignedPart.subscript(literal)));
+        }
+        return new AssignedPart(subscripts, expression(context.expression())).toExpression();
     }
 
     private Expression inZone(Expression time, PartitaParser.CastStepContext context, Position position) {
@@ -248,17 +281,23 @@ final class ExpressionBuilder {
                 source.position(first(child), last(context.getChild(end - 1))));
     }
 
-    private static Token first(ParseTree tree) {
+    static Token first(ParseTree tree) {
         return tree instanceof ParserRuleContext rule ? rule.start : ((TerminalNode) tree).getSymbol();
     }
 
-    private static Token last(ParseTree tree) {
+    static Token last(ParseTree tree) {
         return tree instanceof ParserRuleContext rule ? rule.stop : ((TerminalNode) tree).getSymbol();
     }
 
     private Expression value(ParseTree value) {
         if (value instanceof PartitaParser.LiteralContext literal) {
-            return builders.literals().literal(literal);
+            Expression constant = builders.literals().literal(literal);
+            // To PostgreSQL, N'..' is a CHAR, whose blanks at the end are padding.
+            return isPostgresql
+                            && constant instanceof Expression.StringLiteral text
+                            && source.text().regionMatches(true, literal.start.getStartIndex(), "N'", 0, 2)
+                    ? new Expression.StringLiteral(text.value().replaceFirst("(?<! ) ++\\z", ""), text.position())
+                    : constant;
         }
         return value instanceof TerminalNode parameter
                 ? builders.literals().parameter(parameter.getSymbol())

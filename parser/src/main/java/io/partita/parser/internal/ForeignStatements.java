@@ -47,6 +47,7 @@ final class ForeignStatements {
                     "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
                     "CREATE SCHEMA( IF NOT EXISTS)? \"?PUBLIC\"? ",
                     "(ANALYZE|VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
+                    "ALTER (TABLE|INDEX)( ONLY)? \\S+ RESET \\(( (FILLFACTOR|AUTOVACUUM_\\w+) [,)])+ ",
                     "LOCK TABLES \\S+ WRITE ",
                     "UNLOCK TABLES "),
             Pattern.DOTALL);

@@ -153,9 +153,8 @@ final class OperatorSigns {
         int first = tokens.type(at + 1);
         boolean isStep = (first == PartitaLexer.INTEGER || first == PartitaLexer.STRING)
                 && tokens.type(at + 2) == PartitaLexer.RBRACKET;
-        boolean isNegative = first == PartitaLexer.MINUS && tokens.type(at + 3) == PartitaLexer.RBRACKET;
+
         if (!isStep
-                && !isNegative
                 && touchesLast(at)
                 && !dropped.get(at - 1)
                 && surelyFollowsOperand(at)

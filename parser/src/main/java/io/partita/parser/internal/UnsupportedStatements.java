@@ -31,9 +31,6 @@ final class UnsupportedStatements {
                     "CREATE TYPE \\S+ (AS RANGE |AS )?\\( .*|ALTER TYPE \\S+ \\S+ ATTRIBUTE .*",
                     "composite, range and base types are not supported; use JSONB or several columns"),
             new Refused(
-                    "ALTER DOMAIN \\S+ (ADD|DROP|SET|VALIDATE|RENAME CONSTRAINT) .*",
-                    "changes of the rules of a domain are not supported; create another domain, and give it to the columns with ALTER COLUMN .. TYPE"),
-            new Refused(
                     "(" + OBJECT + "|REFRESH )MATERIALIZED VIEW .*",
                     "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
             new Refused(

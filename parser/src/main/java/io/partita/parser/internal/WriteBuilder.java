@@ -279,7 +279,7 @@ final class WriteBuilder {
     /** {@code a = 1}, or {@code (a, b) = (1, 2)}, which is one for each path. */
     private Stream<SetClause> assignments(PartitaParser.AssignmentContext context) {
         if (context.expression() != null) {
-            Expression value = builders.expressions().expression(context.expression());
+            Expression value = builders.expressions().assigned(context);
             return Stream.of(new SetClause(builders.names().path(context.path(0)), value, source.position(context)));
         }
         List<Expression> values = context.query() == null

@@ -616,6 +616,9 @@ public sealed interface Statement extends Node {
             Identifier type, Expression.StringLiteral label, Expression.StringLiteral newLabel, Position position)
             implements OfTypes {}
 
+    /** ALTER DOMAIN. Its change is that of a column with the name of the domain, or that of a check. */
+    record AlterDomain(Identifier domain, Alteration change, Position position) implements OfTypes {}
+
     record RenameType(Identifier type, Identifier name, Position position) implements OfTypes {}
 
     record DropType(boolean ifExists, List<Identifier> types, boolean cascades, Position position) implements OfTypes {

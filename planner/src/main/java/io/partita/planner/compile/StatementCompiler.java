@@ -4,6 +4,8 @@ import io.partita.parser.StatementParser;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.session.SessionOptions;
@@ -56,6 +58,19 @@ public final class StatementCompiler {
         CompiledStatement forAll =
                 times.isEmpty() ? compile(text, options) : compileExactly(text, times, null, options);
         return maxRows > 0 && sortsAll(forAll.plan()) ? compileExactly(text, times, maxRows, options) : forAll;
+    }
+
+    /** The refusal of a literal with its position, if the binder finds it too. A statement that shares a plan has never been bound itself. */
+    public QueryException placed(QueryException refusal, String text, SessionOptions options) {
+        if (refusal.code() != QueryErrorCode.INVALID_LABEL && refusal.code() != QueryErrorCode.INVALID_TEXT) {
+            return refusal;
+        }
+        try {
+            new Compilation(text, catalog, options).compile();
+            return refusal;
+        } catch (QueryException ofBinder) {
+            return ofBinder.code() == refusal.code() ? ofBinder : refusal;
+        }
     }
 
     private static boolean sortsAll(Plan plan) {

@@ -44,6 +44,27 @@ class FlywayTest extends SharedDatabase {
     }
 
     @Test
+    void copyLoadsTheLinesAfterIt() throws IOException {
+        script(1, """
+                CREATE TABLE notes (id INT PRIMARY KEY, body TEXT);
+                -- Data for notes;
+                COPY notes (id, body) FROM stdin;
+                1\tit's; -- no comment
+                2\t$$ /* (
+                \\.
+                COPY notes FROM stdin;
+                \\.
+                INSERT INTO notes VALUES (3, 'last');
+                """);
+        flyway().load().migrate();
+        assertThat(column("SELECT body FROM notes ORDER BY id"))
+                .containsExactly("it's; -- no comment", "$$ /* (", "last");
+        script(2, "COPY notes FROM stdin;\n4\tgood\nfive\tbad\n\\.\n");
+        assertThatThrownBy(() -> flyway().load().migrate()).hasMessageContaining("line 2 of the data");
+        assertThat(column("SELECT body FROM notes")).hasSize(3);
+    }
+
+    @Test
     void aFailedMigrationIsRecordedAndRepaired() throws IOException {
         script(1, "CREATE TABLE notes (id SERIAL, body TEXT);");
         script(2, "INSERT INTO nowhere (id) VALUES (1);");

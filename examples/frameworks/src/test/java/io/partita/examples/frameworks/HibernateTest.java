@@ -328,6 +328,21 @@ class HibernateTest extends SharedDatabase {
     }
 
     @Test
+    void jsonFieldsAndArraysWorkInTheDialectPostgresql() {
+        String url = URL.replace("jdbc:partita:", "jdbc:postgres-partita:");
+        try (SessionFactory factory = start(url, "create", Note.class)) {
+            factory.inTransaction(session -> session.persist(new Note()));
+            factory.inTransaction(session -> assertThat(session.createNativeQuery(
+                                    "SELECT * FROM Note WHERE labels ->> 'k' = 'v' AND marks @> '2' AND steps[1] = 'first'",
+                                    Note.class)
+                            .getSingleResult())
+                    .usingRecursiveComparison()
+                    .isEqualTo(new Note()));
+        }
+        start(url, "validate", Note.class).close();
+    }
+
+    @Test
     void theColumnsOfEarlierReleasesStayValid() {
         start("create", Note.class).close();
         jdbc.execute("ALTER TABLE Note DROP COLUMN labels, DROP COLUMN steps");

@@ -2,6 +2,7 @@ package io.partita.planner.bind.bound;
 
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Scalar;
@@ -11,6 +12,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.List;
@@ -262,12 +264,12 @@ public sealed interface BoundRelation {
         }
 
         /** The same under the names that the statement gives its columns, if it does. */
-        public Query renamed(List<Identifier> names) {
+        public Query renamed(List<Identifier> names, Binding binding) {
             return names.isEmpty()
                     ? this
                     : new Query(
                             relation,
-                            BoundRelation.renamed(columns, names),
+                            BoundRelation.renamed(columns, names, binding),
                             star == null ? null : new OpenStar(star.tables(), Set.of()));
         }
 
@@ -277,11 +279,11 @@ public sealed interface BoundRelation {
     }
 
     /** The columns under the names that the statement gives them, if it does. */
-    static List<ColumnDescription> renamed(List<ColumnDescription> columns, List<Identifier> names) {
+    static List<ColumnDescription> renamed(List<ColumnDescription> columns, List<Identifier> names, Binding binding) {
         if (names.isEmpty()) {
             return columns;
         }
-        if (names.size() != columns.size()) {
+        if (names.size() > columns.size() || (names.size() < columns.size() && !binding.has(Meaning.COLUMN_LISTS))) {
             throw BindingRefusals.invalid(
                     "there are " + names.size() + " names for " + columns.size() + " columns",
                     names.get(0).position());
@@ -290,6 +292,7 @@ public sealed interface BoundRelation {
         for (int i = 0; i < names.size(); i++) {
             renamed.add(columns.get(i).as(names.get(i).text()));
         }
+        renamed.addAll(columns.subList(names.size(), columns.size()));
         return renamed;
     }
 }

@@ -54,13 +54,23 @@ public record Binding(
     /** A statement that stands in no view. */
     public Binding(
             String text, SqlCatalog catalog, SessionOptions options, ParameterSlots parameters, Literals literals) {
+        this(text, catalog, options, parameters, literals, OpenViews.none());
+    }
+
+    public Binding(
+            String text,
+            SqlCatalog catalog,
+            SessionOptions options,
+            ParameterSlots parameters,
+            Literals literals,
+            OpenViews views) {
         this(
                 text,
                 catalog,
                 options,
                 parameters,
                 literals,
-                OpenViews.none(),
+                views,
                 List.of(),
                 new LinkedHashSet<>(),
                 new StatementNames(catalog.samples(), options.dialect().has(Meaning.DECLARED_NAMES)),

@@ -1,25 +1,38 @@
 package io.partita.planner.bind.context;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The views that are being bound, each read by the one before, and all tables that they read.
  *
  * @param tables grows as the statement is bound; shared by all levels
  * @param derived the views that have turned out to be derived tables; shared, too
+ * @param traced receives the form of each expression of the outermost view; usually null
  */
-public record OpenViews(List<String> names, Set<String> tables, Set<String> derived) {
+public record OpenViews(
+        List<String> names,
+        Set<String> tables,
+        Set<String> derived,
+        @Nullable Map<Expression, ValueForm> traced) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>());
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), null);
+    }
+
+    public static OpenViews tracing(Map<Expression, ValueForm> forms) {
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), forms);
     }
 
     /**
@@ -40,7 +53,7 @@ public record OpenViews(List<String> names, Set<String> tables, Set<String> deri
                     "more than " + MAX_DEPTH + " views read each other: " + String.join(" reads ", longer)
                             + "; let some of them read the tables themselves");
         }
-        return new OpenViews(List.copyOf(longer), tables, derived);
+        return new OpenViews(List.copyOf(longer), tables, derived, names.isEmpty() ? traced : null);
     }
 
     public boolean isEmpty() {

@@ -334,9 +334,31 @@ final class ColumnAlterations {
         }
     }
 
+    /** Gives a column the new rules of its domain. A default of its own stays. */
+    void followDomain(Slot slot, Domain after, boolean checksRows) {
+        Domain before = (Domain) slot.userType;
+        slot.userType = after;
+        slot.checksDomain = checksRows;
+        if (slot.generated == null && Objects.equals(slot.definition.byDefault(), ColumnBinder.defaultOf(before))) {
+            slot.definition = slot.definition.withDefault(ColumnBinder.defaultOf(after));
+        }
+        if (before.isRequired() != after.isRequired() && !draft.key.contains(slot.name())) {
+            setNotNull(new Identifier(slot.name(), true, Position.NONE), after.isRequired());
+        }
+    }
+
     void setIdentity(Identifier column, Optional<Statement.Identity> identity) {
         Slot slot = draft.existing(column);
         identity.ifPresentOrElse(given -> addIdentity(slot, given), () -> dropIdentity(slot));
+    }
+
+    void setGeneration(Alteration.SetGeneration set) {
+        Slot slot = draft.existing(set.column());
+        if (!(slot.definition.byDefault() instanceof ColumnDefault.Identity identity)) {
+            throw Refusal.invalid(
+                    "column " + slot.name() + " has no identity; write ADD GENERATED .. AS IDENTITY", set.position());
+        }
+        slot.definition = slot.definition.withDefault(new ColumnDefault.Identity(set.always(), identity.sequence()));
     }
 
     private void addIdentity(Slot slot, Statement.Identity identity) {
@@ -409,21 +431,22 @@ final class ColumnAlterations {
     }
 
     /** Sets the next number of a column, or without one that of the identity column. */
-    void restart(Optional<Identifier> column, long next, Position position) {
+    void restart(Optional<Identifier> column, Optional<Long> next, Position position) {
         Slot slot = column.map(draft::existing).or(this::identity).orElse(null);
         if (slot == null || !(slot.definition.byDefault() instanceof ColumnDefault.Identity)) {
             throw Refusal.invalid(
                     "only an identity column has a next number; for a sequence, write ALTER SEQUENCE .. RESTART WITH",
                     position);
         } else if (draft.newSequence != null) {
-            draft.newSequence = draft.newSequence.at(next, false);
+            draft.newSequence =
+                    draft.newSequence.at(next.orElse(draft.newSequence.limits().first()), false);
         } else {
             Sequence ofRange = storedIdentity().sequenceOfRange();
             if (ofRange != null) {
                 draft.following.add(new Plan.CreatingSequence(ofRange, true));
             }
             draft.following.add(new Plan.ChangingSequence(
-                    storedIdentity().sequence(), false, Statement.Numbering.restarting(Optional.of(next), position)));
+                    storedIdentity().sequence(), false, Statement.Numbering.restarting(next, position)));
         }
     }
 

@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The declaration of a column to its definition. */
 final class ColumnBinder {
@@ -58,11 +59,15 @@ final class ColumnBinder {
                 column.notNull() || (domain != null && domain.isRequired())
                         ? Nullability.NOT_NULL
                         : Nullability.NULLABLE,
-                domain == null || domain.byDefault() == null ? null : new ColumnDefault.Value(domain.byDefault()),
+                domain == null ? null : defaultOf(domain),
                 column.comment().filter(text -> !text.isEmpty()).orElse(null));
         return column.defaultValue()
                 .map(value -> withDefault(definition, value))
                 .orElse(definition);
+    }
+
+    static @Nullable ColumnDefault defaultOf(Domain domain) {
+        return domain.byDefault() == null ? null : new ColumnDefault.Value(domain.byDefault());
     }
 
     /** A dump marks the arrays of the dialect {@code postgresql} as it marks the queries of views. */
@@ -80,7 +85,7 @@ final class ColumnBinder {
     }
 
     /** A column of any type is stored with the type NULL. */
-    private static AttributeType stored(TypeName type) {
+    static AttributeType stored(TypeName type) {
         return Objects.requireNonNullElse(KnownAttributeTypes.resolve(type).stored(), AttributeType.NULL);
     }
 

@@ -317,7 +317,9 @@ final class DraftResult {
                                         Stream.of(draft.keyName()).filter(name -> movesRows()),
                                         draft.columns.stream()
                                                         .anyMatch(slot -> slot.userType instanceof Domain
-                                                                && (slot.origin == null || slot.computed != null))
+                                                                && (slot.origin == null
+                                                                        || slot.checksDomain
+                                                                        || slot.computed != null))
                                                 ? draft.declarations().domainChecks().keySet().stream()
                                                 : Stream.empty()))
                         .collect(Collectors.toSet()),

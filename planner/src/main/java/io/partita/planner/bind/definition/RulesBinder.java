@@ -26,6 +26,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ public final class RulesBinder {
         rules.packed().forEach((attribute, key) -> packed.put(attribute, binder.key(key.parts(), key.condition())));
         Map<String, KeyParts> uniques = new LinkedHashMap<>();
         Map<String, Scalar> checks = new TreeMap<>();
+        Set<String> fullMatches = new HashSet<>();
         for (TableConstraint constraint : rules.constraints()) {
             if (constraint instanceof TableConstraint.Unique unique && unique.isEnforced()) {
                 uniques.put(unique.name(), binder.key(unique));
@@ -72,6 +74,7 @@ public final class RulesBinder {
             } else if (constraint instanceof TableConstraint.ForeignKey foreign
                     && foreign.isEnforced()
                     && foreign.matchesFull()) {
+                fullMatches.add(foreign.name());
                 checks.put(
                         foreign.name(),
                         binder.condition(allAre(foreign, "NULL") + " OR " + allAre(foreign, "NOT NULL")));
@@ -98,6 +101,7 @@ public final class RulesBinder {
                 packed,
                 uniques,
                 checks,
+                fullMatches,
                 generated,
                 columns,
                 table.primaryKey().isEmpty() ? rowIds : null);

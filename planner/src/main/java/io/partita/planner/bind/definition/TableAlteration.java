@@ -24,6 +24,7 @@ import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.TableSwitches;
+import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.UserType;
 import java.util.List;
 import java.util.Locale;
@@ -177,6 +178,10 @@ final class TableAlteration {
         new LabelRenaming(draft, constraints, renaming).apply(slot, position);
     }
 
+    void followDomain(TableDraft.Slot slot, Domain domain, boolean checksRows) {
+        columns.followDomain(slot, domain, checksRows);
+    }
+
     void dropColumn(TableDraft.Slot slot, Position position) {
         columns.drop(slot, position);
     }
@@ -205,6 +210,8 @@ final class TableAlteration {
             new GeneratedColumns(draft).dropExpression(drop);
         } else if (alteration instanceof Alteration.RestartIdentity restart) {
             columns.restart(Optional.of(restart.column()), restart.next(), restart.position());
+        } else if (alteration instanceof Alteration.SetGeneration set) {
+            columns.setGeneration(set);
         } else {
             return false;
         }

@@ -162,7 +162,7 @@ final class TableDeclaration {
     /** Takes an option of MySQL. */
     static void take(Alteration.TableOption option, TableDraft draft, ColumnAlterations columns) {
         if (option instanceof Alteration.NextNumber number) {
-            columns.restart(Optional.empty(), number.next(), number.position());
+            columns.restart(Optional.empty(), Optional.of(number.next()), number.position());
         } else if (option instanceof Alteration.SetComment comment) {
             draft.comment = comment.text().isEmpty() ? null : comment.text();
         } else {

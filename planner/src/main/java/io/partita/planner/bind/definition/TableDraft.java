@@ -132,6 +132,9 @@ final class TableDraft {
 
         boolean becomesRequired;
 
+        /** Whether the rows have to pass the checks of its domain again. */
+        boolean checksDomain;
+
         Slot(ColumnDefinition definition, @Nullable String origin) {
             this.definition = definition;
             this.origin = origin;

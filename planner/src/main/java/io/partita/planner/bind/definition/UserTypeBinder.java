@@ -3,6 +3,7 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Identifier;
@@ -14,9 +15,11 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.bind.view.following.TypeInView;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.UserTypes;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.EnumFunction;
@@ -27,10 +30,10 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -60,16 +63,21 @@ final class UserTypeBinder {
             return new Plan.ChangingType(null, domain(create.declaration()));
         } else if (statement instanceof Statement.AddLabel add) {
             return add(add);
+        } else if (statement instanceof Statement.AlterDomain alter) {
+            return alter(alter);
         } else if (statement instanceof Statement.RenameLabel rename) {
             return rename(rename);
         } else if (statement instanceof Statement.RenameType rename) {
             UserType type = existing(rename.type());
             String name = freeName(rename.name());
-            return change(
+            return withViews(
                     type,
-                    type.named(name),
-                    rename.position(),
-                    (table, slot) -> slot.userType = slot.userType.named(name));
+                    view -> view.withName(name),
+                    change(
+                            type,
+                            type.named(name),
+                            rename.position(),
+                            (table, slot) -> slot.userType = slot.userType.named(name)));
         }
         return drop((Statement.DropType) statement);
     }
@@ -138,7 +146,6 @@ final class UserTypeBinder {
                 name.position());
     }
 
-    /** Its rules are bound as those of the only column of a table. */
     private Domain domain(Statement.ColumnDeclaration declared) {
         String name = freeName(declared.name());
         if (declared.key().isPresent()
@@ -156,24 +163,32 @@ final class UserTypeBinder {
         }
         declared.collations().forEach(collation -> binding.warnWithoutEffect(collation.text()));
         ColumnDefinition column = new ColumnBinder(binding).bind(declared);
-        TableDraft draft = new TableDraft(binding, name);
-        draft.columns.add(new Slot(new ColumnDefinition(Domain.VALUE, column.type(), column.typeName()), null));
-        Map<String, String> checks = new HashMap<>();
-        for (ConstraintClause clause : declared.constraints()) {
-            Identifier own = clause.name()
-                    .orElse(new Identifier(
-                            name + "_check" + (checks.isEmpty() ? "" : checks.size()), true, clause.position()));
-            if (checks.put(own.text(), draft.text(((ConstraintClause.Check) clause.rule()).condition(), true, false))
-                    != null) {
-                throw Refusal.twice("constraint", own);
-            }
+        DomainDraft draft = new DomainDraft(
+                new Domain(
+                        name,
+                        column.typeName(),
+                        declared.notNull(),
+                        column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
+                        Map.of()),
+                binding);
+        declared.constraints().forEach(draft::add);
+        return draft.result();
+    }
+
+    private Plan.Defining alter(Statement.AlterDomain alter) {
+        if (!(existing(alter.domain()) instanceof Domain before)) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_OBJECT,
+                    "\"" + alter.domain().text() + "\" is an enum, and only a domain has rules",
+                    alter.domain().position());
         }
-        return new Domain(
-                name,
-                column.typeName(),
-                declared.notNull(),
-                column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
-                checks);
+        DomainDraft draft = new DomainDraft(before, binding);
+        draft.change(alter.change());
+        Domain after = draft.result();
+        boolean checksRows = alter.change() instanceof Alteration.ValidateConstraint
+                || (alter.change() instanceof Alteration.AddConstraint add
+                        && add.constraint().checksRows());
+        return change(before, after, alter.position(), (table, slot) -> table.followDomain(slot, after, checksRows));
     }
 
     private Plan.Defining add(Statement.AddLabel add) {
@@ -199,11 +214,27 @@ final class UserTypeBinder {
         EnumType type = existingEnum(rename.type());
         EnumFunction.Renaming renaming =
                 new EnumFunction.Renaming(existingLabel(type, rename.label()), freeLabel(type, rename.newLabel()));
-        return change(
+        return withViews(
                 type,
-                type.renaming(renaming.label(), renaming.newLabel()),
-                rename.position(),
-                (table, slot) -> table.renameLabel(slot, renaming, rename.position()));
+                view -> view.withLabel(renaming),
+                change(
+                        type,
+                        type.renaming(renaming.label(), renaming.newLabel()),
+                        rename.position(),
+                        (table, slot) -> table.renameLabel(slot, renaming, rename.position())));
+    }
+
+    /** The views change first, because their old text can be understood only while the tables have the old type. */
+    private Plan.Defining withViews(UserType type, Function<TypeInView, String> rewriting, Plan.Defining change) {
+        List<Plan.Defining> plans = new ArrayList<>();
+        for (View view : binding.catalog().views().values()) {
+            String text = rewriting.apply(new TypeInView(type, view, binding));
+            if (!text.equals(view.query())) {
+                plans.add(new Plan.CreatingView(view.rewritten(text, view.tables(), null), List.of(), true, false));
+            }
+        }
+        plans.add(change);
+        return new Plan.InOrder(plans);
     }
 
     private Plan.Defining drop(Statement.DropType drop) {

@@ -79,7 +79,14 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
         Expression row = new Expression.MapLiteral(
                 table.columns().stream()
                         .map(each -> new Expression.MapEntry(
-                                each.name(), of("COALESCE", column.apply(each.name()), none), at))
+                                each.name(),
+                                of(
+                                        "COALESCE",
+                                        each.type().isTimestamp()
+                                                ? of("TO_JSONB", column.apply(each.name()))
+                                                : column.apply(each.name()),
+                                        none),
+                                at))
                         .toList(),
                 at);
         // An outer join may have found no row.

@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.expression.TimeExtreme;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.interval.IntervalText;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
@@ -158,6 +159,11 @@ public final class CommonType {
     /** Reads text as JSON. Beside a member of a JSON value, only a literal map or list is read so. */
     private Scalar besideJson(Scalar value, @Nullable SqlType type) {
         String text = quotedText(value);
+        if (text != null
+                && type == SqlType.JSON
+                && documents.expressions().binding().has(Meaning.JSON_VALUES)) {
+            return JsonCoercion.JSONB.of(value);
+        }
         boolean isJson = text == null
                 ? type == SqlType.JSON && value instanceof Scalar.Argument
                 : TextReadings.json(text) != null && (type == SqlType.JSON || TextReadings.beginsAsDocument(text));

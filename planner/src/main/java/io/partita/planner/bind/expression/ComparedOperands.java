@@ -4,14 +4,12 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
-import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
@@ -68,10 +66,8 @@ public final class ComparedOperands {
 
     /** The same as {@link #of} for an operator that asks which value is less. */
     List<Scalar> inOrder(List<Expression> written, List<Scalar> bound) {
-        if (expressions.binding().has(Meaning.TYPED_ARRAYS) && bound.stream().anyMatch(expressions::isSqlArray)) {
-            throw BindingRefusals.unsupported(
-                    "arrays take = and <>, but no test of their order; compare their elements",
-                    written.get(0).position());
+        if (bound.stream().anyMatch(expressions.orderedDocuments()::applies)) {
+            return expressions.orderedDocuments().compared(of(written, bound));
         }
         return types.enums().ordered(of(written, bound), types.enums().among(bound));
     }

@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Row;
@@ -22,6 +23,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -68,6 +70,35 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                                 forms.of(operand, binding.parameters()::form).isWhole());
         return new Scalar.Call(
                 isWhole ? DialectFunction.WHOLE_QUOTIENT : ScalarFunctions.DIVIDE, List.of(dividend, divisor));
+    }
+
+    /** Lets a sum or product of whole numbers fail beyond the range of its type. */
+    Scalar inRange(Scalar result) {
+        ValueForm form = binding.has(Meaning.INTEGER_OVERFLOW)
+                ? new ScalarTypes(scope).forms().of(result)
+                : ValueForm.NONE;
+        return form.isWhole()
+                ? new Scalar.Call(DialectFunction.IN_RANGE, List.of(result, DocumentOperands.name(form.type())))
+                : result;
+    }
+
+    /** Makes a timestamp of a date that is shifted or truncated. Other values stay unchanged. */
+    Scalar widened(Scalar result, SqlType timestamp) {
+        return binding.has(Meaning.DATES_WIDEN) && new ScalarTypes(scope).of(result) == SqlType.DATE
+                ? Conversions.castOf(result, timestamp)
+                : result;
+    }
+
+    /** Prepares a scalar for its conversion to JSON. */
+    Scalar json(Scalar value) {
+        if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
+            return value;
+        }
+        ColumnDescription column = new ScalarTypes(scope).describe("", value);
+        SqlType type = Objects.requireNonNullElse(column.form().element(), column.type());
+        return type.isTimestamp()
+                ? new Scalar.Call(DialectFunction.JSON_TIME, List.of(value, DocumentOperands.name(type)))
+                : value;
     }
 
     /** The escape character of a LIKE that names none. A constant pattern without it needs none. */

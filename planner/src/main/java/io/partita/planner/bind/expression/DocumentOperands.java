@@ -210,7 +210,10 @@ public record DocumentOperands(ExpressionBinder expressions) {
         return new Scalar.Call(
                 ScalarFunctions.MAP,
                 row.operands().stream()
-                        .map(each -> each instanceof Scalar.Constant ? each : ScalarFunctions.COALESCE.of(each, none))
+                        .map(each -> each instanceof Scalar.Constant
+                                ? each
+                                : ScalarFunctions.COALESCE.of(
+                                        expressions.dialect().json(each), none))
                         .toList());
     }
 }

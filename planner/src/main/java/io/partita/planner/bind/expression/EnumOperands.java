@@ -6,8 +6,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
@@ -46,7 +44,7 @@ public record EnumOperands(ScalarTypes types) {
         return ordered(value, of(value));
     }
 
-    private Scalar ordered(Scalar value, @Nullable EnumType type) {
+    Scalar ordered(Scalar value, @Nullable EnumType type) {
         return type == null ? value : Kind.ORDER.of(value, type, types.of(value));
     }
 
@@ -95,16 +93,6 @@ public record EnumOperands(ScalarTypes types) {
                                     : operand);
         }
         return compared;
-    }
-
-    /** Refuses a quoted literal that is assigned to a column of an enum and is none of its labels. */
-    public static void requireLabel(SqlTable table, String attribute, Expression written) {
-        if (written instanceof Expression.StringLiteral text) {
-            table.column(attribute)
-                    .filter(column -> column.type() == SqlType.STRING)
-                    .map(Column::enumType)
-                    .ifPresent(type -> require(type, AttributeValue.of(text.value()), text.position()));
-        }
     }
 
     public static void require(EnumType type, AttributeValue literal, Position position) {

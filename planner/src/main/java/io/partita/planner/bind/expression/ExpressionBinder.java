@@ -110,6 +110,10 @@ public final class ExpressionBinder {
         return new CatalogOperands(this);
     }
 
+    public OrderedDocuments orderedDocuments() {
+        return new OrderedDocuments(this);
+    }
+
     public OperandCoercion coercion() {
         return coercion;
     }
@@ -170,6 +174,9 @@ public final class ExpressionBinder {
         long before = work.parts();
         Scalar bound = bindOther(expression);
         work.add(Math.max(1, bound.size() - (work.parts() - before)));
+        if (binding.views().traced() != null) {
+            binding.views().traced().put(expression, types.forms().of(bound));
+        }
         return bound;
     }
 
@@ -337,7 +344,11 @@ public final class ExpressionBinder {
         }
         Scalar first = operand(arithmetic, arithmetic.left(), left);
         Scalar second = operand(arithmetic, arithmetic.right(), right);
-        return function == ScalarFunctions.DIVIDE ? dialect().quotient(first, second) : function.of(first, second);
+        return switch (function) {
+            case DIVIDE -> dialect().quotient(first, second);
+            case REMAINDER -> function.of(first, second);
+            default -> dialect().inRange(function.of(first, second));
+        };
     }
 
     /** In the dialect {@code sql}, a number is subtracted from JSON, and is no place in an array. */
@@ -358,7 +369,7 @@ public final class ExpressionBinder {
         if (result == null) {
             result = intervals.arithmetic(arithmetic, left, right);
         }
-        return result == null ? times.sum(arithmetic, left, right) : result;
+        return result == null ? times.sum(arithmetic, left, right) : dialect().widened(result, SqlType.TIMESTAMP);
     }
 
     private Scalar operand(Arithmetic arithmetic, Expression written, Scalar bound) {

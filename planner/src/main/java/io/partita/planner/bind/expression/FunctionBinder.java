@@ -14,6 +14,7 @@ import io.partita.planner.model.catalog.SequenceFunction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AttributeTypes;
+import io.partita.planner.model.expression.ClockReading;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.UntypedText;
@@ -93,7 +94,8 @@ public final class FunctionBinder {
             return new Scalar.Constant(ServerFacts.POSTGRESQL_VERSION);
         }
         if (named.isNow()) {
-            return new Scalar.Now(SqlType.valueOf(named.signature().result()));
+            Scalar now = new Scalar.Now(SqlType.valueOf(named.signature().result()));
+            return binding.has(Meaning.TRANSACTION_TIME) ? ClockReading.named(name, now) : now;
         }
         if (named.operator() instanceof LibraryFunction function) {
             return bind(call, function);
@@ -299,6 +301,9 @@ public final class FunctionBinder {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
         }
         Scalar call = expressions.common().call(function, operands);
+        if (function.symbol().equals("DATE_TRUNC")) {
+            return expressions.dialect().widened(call, SqlType.TIMESTAMPTZ);
+        }
         return function.signature().result().equals("JSON")
                 ? expressions.documents().result(call)
                 : call;
@@ -331,6 +336,14 @@ public final class FunctionBinder {
                                 expressions
                                         .types()
                                         .asTextOfJson(expressions.dialect().text(bound), SqlType.STRING));
+            case "ANY" ->
+                expressions
+                        .coercion()
+                        .named(
+                                argument,
+                                signature.result().equals("JSON")
+                                        ? expressions.dialect().json(bound)
+                                        : bound);
             case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
             default -> expressions.coercion().named(argument, bound);
         };

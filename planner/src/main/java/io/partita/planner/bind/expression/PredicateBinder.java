@@ -159,7 +159,10 @@ final class PredicateBinder {
     private void checkOrdered(String operator, Expression expression, Scalar value) {
         AttributeType type = binding.literals().type(value);
         boolean hasOrderInSql = type == AttributeType.NULL || type == AttributeType.BOOL;
-        if (type == null || type.isOrdered() || hasOrderInSql) {
+        if (type == null
+                || type.isOrdered()
+                || hasOrderInSql
+                || expressions.orderedDocuments().applies(value)) {
             return;
         }
         AttributeValue known = binding.literals().value(value);

@@ -8,10 +8,13 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param user the enum or domain that it is, or the enum of its elements; or null
  */
 public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
+
+    private static final Set<String> KEPT_AS_TEXT = Set.of("TIMETZ", "TIME WITH TIME ZONE", "VARBIT", "BIT VARYING");
 
     private static final Set<String> UNSUPPORTED = Set.of(
             "TIMETZ",
@@ -66,7 +71,15 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                     "arrays of a domain are not supported; use an array of " + user.base(), written.position());
         }
         TypeName base = user == null ? unquoted(single) : declared(user.base(), written.position());
-        if (!isArray && UNSUPPORTED.contains(base.name())) {
+        if (binding.has(Meaning.WIDER_DEFINITIONS) && KEPT_AS_TEXT.contains(base.name())) {
+            binding.warnings()
+                    .add(
+                            new Execution.Warning(
+                                    Execution.Warning.OTHER_TYPE,
+                                    "the type " + base.name()
+                                            + " is TEXT in Partita, so its values are not checked, and are compared as they were written"));
+            base = new TypeName("TEXT", List.of(), written.position());
+        } else if (!isArray && UNSUPPORTED.contains(base.name())) {
             throw binding.unsupported(
                     QueryErrorCode.INVALID_STATEMENT,
                     "the type " + base.name() + " is not supported; use TEXT or JSONB",

@@ -6,6 +6,7 @@ import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.DocumentConcatenation;
+import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.DomainCheck;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.RankingFunction;
@@ -64,7 +65,10 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
 
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
-            return operand.apply(0).equals(ValueForm.INTEGER) ? ValueForm.INTEGER : ValueForm.BIGINT;
+            return operand.apply(0).equals(ValueForm.INTEGER)
+                            && !operand.apply(1).equals(ValueForm.BIGINT)
+                    ? ValueForm.INTEGER
+                    : ValueForm.BIGINT;
         } else if (function instanceof CatalogFunction ofCatalog
                 && !ofCatalog.form().equals(ValueForm.NONE)) {
             return ofCatalog.form();
@@ -90,7 +94,11 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ofList(call, operand);
         } else if (function == ScalarFunctions.CAST && ScalarTypes.castTarget(call) == SqlType.LIST) {
             return operand.apply(0);
-        } else if (function instanceof SourceName || function instanceof DomainCheck || function == Coercion.NUMBER) {
+        } else if (function instanceof SourceName
+                || function == DocumentOrder.VALUE
+                || function == DialectFunction.IN_RANGE
+                || function instanceof DomainCheck
+                || function == Coercion.NUMBER) {
             return operand.apply(0);
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
             return new ValueForm(SqlType.STRING, number(cast, 2));
@@ -169,7 +177,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             ValueForm term = of(operands.get(0));
             return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());
         }
-        return PICKING.contains(function) ? of(operands.get(0)) : ValueForm.NONE;
+        return PICKING.contains(function) ? of(DocumentOrder.unordered(operands.get(0))) : ValueForm.NONE;
     }
 
     /** The constant at a place among the operands, or 0. */

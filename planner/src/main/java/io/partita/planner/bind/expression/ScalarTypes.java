@@ -3,6 +3,7 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -130,7 +131,9 @@ public final class ScalarTypes {
             return castTarget(call);
         } else if (fixed != null) {
             return fixed;
-        } else if (call.function() instanceof SourceName || call.function() == TypedText.CHAR) {
+        } else if (call.function() instanceof SourceName
+                || call.function() instanceof DocumentOrder
+                || call.function() == TypedText.CHAR) {
             return of(call.operands().get(0));
         } else if (call.function() instanceof LibraryFunction library) {
             return library.signature().result().equals("T") ? commonOf(call) : of(library.signature(), call.operands());

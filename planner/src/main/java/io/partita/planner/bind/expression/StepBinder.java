@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Arrows;
 import io.partita.parser.syntax.Expression;
@@ -15,6 +16,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
@@ -39,12 +41,17 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                     ? expressions.bind(cast.operand())
                     : Arrows.isText(cast) ? text(expressions.bind(cast.operand())) : null;
         } else if (written instanceof Expression.StepInto into) {
-            if (into.base() instanceof StringLiteral || into.base() instanceof Expression.NumberLiteral) {
+            Scalar base = expressions.bind(into.base());
+            boolean isComputed = into.base() instanceof Expression.Arithmetic
+                    || into.base() instanceof StringLiteral
+                    || into.base() instanceof Expression.NumberLiteral;
+            AttributeType stored = expressions.types().of(base).stored();
+            if (isComputed && (stored == AttributeType.S || stored == AttributeType.N)) {
                 throw BindingRefusals.invalid(
-                        "an arrow applies to the value directly before it; write (a - 'b') -> 'c' or '{}'::jsonb -> 'c'",
-                        into.position());
+                        "the value before this arrow is no JSON; write 'a' || (d ->> 'b') or '{}'::jsonb -> 'b'",
+                        into.steps().get(0).position());
             }
-            return steps(expressions.bind(into.base()), into.steps());
+            return steps(base, into.steps());
         }
         return expressions.orArray(written) instanceof PathExpression path ? path(path) : null;
     }
@@ -78,7 +85,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                             ? AttributeValue.of(index.index())
                             : AttributeValue.of(((NameStep) step).name().text()));
             if (isOperator(step) && isJson(value)) {
-                value = call("JSONB_GET", List.of(value, key));
+                value = step.isSubscript() ? member(value, key) : call("JSONB_GET", List.of(value, key));
             } else if (step instanceof IndexStep && step.isSubscript() && isArray(value)) {
                 value = element(value, key);
             } else {
@@ -86,6 +93,13 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             }
         }
         return value;
+    }
+
+    /** Unlike an arrow, a subscript takes text for the place in an array, and a number for a key. */
+    private static Scalar member(Scalar json, Scalar subscript) {
+        return call(
+                "JSONB_GET_PATH",
+                List.of(json, ScalarFunctions.LIST.of(Conversions.castOf(subscript, SqlType.STRING))));
     }
 
     private static Scalar text(Scalar member) {
@@ -98,7 +112,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
     private Scalar computed(FunctionCall call) {
         List<Scalar> operands = expressions.bindAll(call.arguments());
         if (operands.size() == 2 && isJson(operands.get(0))) {
-            return expressions.documents().result(call("JSONB_GET", operands));
+            return expressions.documents().result(member(operands.get(0), operands.get(1)));
         } else if (!isArray(operands.get(0))) {
             throw new QueryException(
                     QueryErrorCode.SYNTAX,

@@ -1,12 +1,11 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.parser.syntax.AssignedPart;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.IndexStep;
-import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.planner.model.session.Execution.Warning;
-import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +23,10 @@ final class Subscripts {
                 || (scope != null && scope.knows(path.root()))) {
             return written;
         }
-        Expression list =
-                new Expression.ListLiteral(List.of(element(path.steps().get(0))), path.position());
+        Expression list = new Expression.ListLiteral(
+                List.of(AssignedPart.subscript(path.steps().get(0))), path.position());
         List<PathStep> further = path.steps().subList(1, path.steps().size());
         return further.isEmpty() ? list : new Expression.StepInto(list, further, path.position());
-    }
-
-    private static Expression element(PathStep step) {
-        return step instanceof NameStep text
-                ? new Expression.StringLiteral(text.name().text(), text.name().position())
-                : new Expression.NumberLiteral(BigDecimal.valueOf(((IndexStep) step).index()), step.position());
     }
 
     /** Whether a step may have been counted from 1. */

@@ -11,6 +11,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Spread;
@@ -226,6 +227,10 @@ public final class TimeComparison {
     /** The result of an aggregate. MIN and MAX compare timestamps in a form that results do not show. */
     public Scalar aggregated(WindowFunction function, List<Scalar> operands, Scalar result) {
         boolean isExtreme = function == AggregateFunction.MIN || function == AggregateFunction.MAX;
+        if (isExtreme && !DocumentOrder.unordered(operands.get(0)).equals(operands.get(0))) {
+            return aggregated(
+                    function, List.of(DocumentOrder.unordered(operands.get(0))), DocumentOrder.VALUE.of(result));
+        }
         return isExtreme && types.of(result).isTimestamp()
                 ? formed(result)
                 : types.enums().aggregated(function, operands, result);

@@ -14,6 +14,7 @@ import io.partita.planner.model.type.UserType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** Casts to enums and domains. */
@@ -38,6 +39,16 @@ final class UserTypeCasts {
             AttributeValue label = AttributeValue.of(text.value());
             EnumOperands.require(type, label, text.position());
             return new Scalar.Constant(label, result, ValueForm.of(type));
+        }
+        if (!cast.lenient()) {
+            List<Expression> elements = expressions.orArray(cast.operand()) instanceof Expression.ListLiteral list
+                    ? list.elements()
+                    : DocumentOperands.elements(cast.operand());
+            for (Expression element : Objects.requireNonNullElse(elements, List.<Expression>of())) {
+                if (element instanceof Expression.StringLiteral label) {
+                    EnumOperands.require(type, AttributeValue.of(label.value()), label.position());
+                }
+            }
         }
         return (cast.lenient() ? EnumFunction.Kind.TRY_CAST : EnumFunction.Kind.CAST).of(converted, type, result);
     }

@@ -25,6 +25,7 @@ import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -197,8 +198,12 @@ final class BlockBinder {
         }
         List<Item> items = new ArrayList<>();
         List<Scalar> merged = new ArrayList<>();
+        Map<Scalar, Integer> places = new HashMap<>();
         starred.addAll(sources);
         for (FromSource source : sources) {
+            if (star.qualifier().isEmpty()) {
+                scope.leading(source).forEach(shared -> places.putIfAbsent(shared, places.size()));
+            }
             for (int column : source.all()) {
                 ColumnDescription description = source.describe(column);
                 Scalar shared = star.qualifier().isEmpty() ? scope.merged(source, description.label()) : null;
@@ -210,9 +215,11 @@ final class BlockBinder {
                 Expression written = new PathExpression(
                         new Identifier(description.label(), true, star.position()), List.of(), star.position());
                 Scalar field = shared == null ? scope.field(source, column, written) : shared;
+                places.putIfAbsent(field, places.size());
                 items.add(new Item(field, description, Optional.empty()));
             }
         }
+        items.sort(Comparator.comparing(item -> places.get(item.scalar())));
         return items;
     }
 

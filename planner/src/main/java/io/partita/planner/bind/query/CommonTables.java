@@ -110,7 +110,7 @@ final class CommonTables {
         if (!table.traces().isEmpty()) {
             throw RecursionTraces.misplaced(table);
         }
-        return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns());
+        return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns(), relations.binding());
     }
 
     /** A table of WITH RECURSIVE that does not name itself is a plain one. */
@@ -125,7 +125,7 @@ final class CommonTables {
         Function<Query.QueryBody, Query> part = body -> new Query(
                 query.with(), query.recursive(), body, List.of(), Optional.empty(), Optional.empty(), body.position());
         BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), null))
-                .renamed(table.columns());
+                .renamed(table.columns(), relations.binding());
         if (!table.traces().isEmpty()) {
             List<Identifier> columns = labels(seed).stream()
                     .map(label -> new Identifier(label, true, table.position()))

@@ -28,6 +28,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class FromBinder {
             return table(table);
         } else if (relation instanceof Derived derived) {
             Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
-            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns()));
+            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns(), binding));
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {
@@ -231,11 +232,24 @@ final class FromBinder {
                 scope.sources().subList(leftSources, scope.sources().size());
         List<Identifier> names =
                 condition instanceof Relation.Using using ? using.columns() : common(join, left, right);
+        if (binding.has(Meaning.COLUMN_LISTS)) {
+            names = names.stream().map(name -> asDeclared(name, left)).toList();
+            scope.lead(left.get(0), names);
+        }
         List<Scalar> equalities = new ArrayList<>();
         for (Identifier name : names) {
             equalities.add(shared(name, kind, left, right));
         }
         return equalities.size() == 1 ? equalities.get(0) : new Scalar.Call(ScalarFunctions.AND, equalities);
+    }
+
+    /** The name in the case that its column has. */
+    private static Identifier asDeclared(Identifier name, List<FromSource> side) {
+        return side.stream()
+                .flatMap(source -> source.known(name).stream().mapToObj(source::describe))
+                .findFirst()
+                .map(column -> new Identifier(column.label(), name.quoted(), name.position()))
+                .orElse(name);
     }
 
     /** NATURAL: the columns that both sides are known to have. */

@@ -273,7 +273,9 @@ final class GroupBinder {
     /** The operands of a function, which of dates and times takes one form where it compares them. */
     private List<Scalar> compared(WindowFunction function, boolean distinct, List<Scalar> operands) {
         if (function == AggregateFunction.MIN || function == AggregateFunction.MAX) {
-            return List.of(expressions.comparison().known(operands.get(0)));
+            return List.of(expressions
+                    .comparison()
+                    .known(expressions.orderedDocuments().key(operands.get(0))));
         }
         boolean compares = distinct || function == AggregateFunction.MODE || function == AggregateFunction.GROUPING;
         return compares ? expressions.comparison().formed(operands) : operands;
@@ -293,7 +295,11 @@ final class GroupBinder {
     List<SortTerm> order(List<SortItem> items) {
         List<SortTerm> terms = new ArrayList<>();
         for (SortItem item : items) {
-            terms.add(OrderBinder.term(item, expressions.comparison().ordered(expressions.bind(item.expression()))));
+            terms.add(OrderBinder.term(
+                    item,
+                    expressions
+                            .comparison()
+                            .ordered(expressions.orderedDocuments().key(expressions.bind(item.expression())))));
         }
         return terms;
     }
@@ -319,6 +325,7 @@ final class GroupBinder {
             case ARRAY_AGG -> SqlType.LIST;
             case EVERY, SOME -> SqlType.BOOLEAN;
             case MIN, MAX, FOLDED_MIN, FOLDED_MAX -> types.of(TimeComparison.unsorted(operands.get(0)));
+            case FIRST_TWO -> SqlType.LIST;
             case ANY_VALUE, SINGLE_VALUE, BIT_AND, BIT_OR, BIT_XOR, PERCENTILE_DISC, MODE -> types.of(operands.get(0));
         };
     }

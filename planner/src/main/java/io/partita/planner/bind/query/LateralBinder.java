@@ -219,7 +219,7 @@ final class LateralBinder {
             columns.add(column("ordinality", SqlType.BIGINT));
             outputs.add(ScalarFunctions.PLUS.of(BoundRelation.Unnested.PLACE, ONE));
         }
-        List<ColumnDescription> named = new ArrayList<>(BoundRelation.renamed(columns, function.columns()));
+        List<ColumnDescription> named = new ArrayList<>(BoundRelation.renamed(columns, function.columns(), binding));
         if (columns.size() == 1
                 && function.columns().isEmpty()
                 && !named.get(0).label().equalsIgnoreCase(name)) {

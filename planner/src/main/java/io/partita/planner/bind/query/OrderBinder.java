@@ -10,6 +10,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
@@ -69,7 +70,9 @@ final class OrderBinder {
 
     private Scalar compared(Expression expression) {
         Scalar value = value(expression);
-        return expressions.ignoresCase(value) ? FoldedCase.of(value) : value;
+        return expressions.ignoresCase(value)
+                ? FoldedCase.of(value)
+                : expressions.orderedDocuments().key(value);
     }
 
     static SortTerm term(SortItem item, Scalar value) {
@@ -117,7 +120,8 @@ final class OrderBinder {
 
     static void checkOfDistinct(List<SortTerm> order, List<Scalar> outputs, Query query) {
         for (int i = 0; i < order.size(); i++) {
-            Scalar key = EnumFunction.unordered(order.get(i).value());
+            Scalar key =
+                    EnumFunction.unordered(DocumentOrder.unordered(order.get(i).value()));
             if (outputs.stream()
                     .noneMatch(output -> key.equals(output)
                             || key.equals(FoldedCase.of(output))

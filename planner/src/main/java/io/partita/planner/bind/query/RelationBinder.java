@@ -103,6 +103,10 @@ public final class RelationBinder {
         RowNode.StageRows unused = binding.stages().rows(effect);
     }
 
+    Binding binding() {
+        return binding;
+    }
+
     CommonTables commonTables() {
         return commonTables;
     }
@@ -111,7 +115,8 @@ public final class RelationBinder {
 
     private BoundRelation.Query body(Query query, @Nullable RelationScope outer, boolean isOpen) {
         if (query.body() instanceof Select select) {
-            return new BlockBinder(binding, this, select, outer).bind(query, isOpen);
+            Select block = ExpandedAggregates.areIn(select) ? new ExpandedAggregates(binding).outer(select) : select;
+            return new BlockBinder(binding, this, block, outer).bind(query, isOpen);
         }
         BoundRelation.Query bound = body(query.body(), outer, isOpen);
         BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);

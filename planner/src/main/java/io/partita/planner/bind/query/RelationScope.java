@@ -59,6 +59,7 @@ final class RelationScope implements Scope {
     private final Map<SourceColumn, Scalar.Column> fieldsOfSources = new HashMap<>();
     private final Map<String, Scalar> merged = new HashMap<>();
     private final Map<NamedColumn, Scalar> mergedOfSources = new HashMap<>();
+    private final Map<FromSource, List<Identifier>> leading = new HashMap<>();
     private final Map<FunctionCall, FromSource> madeRows = new HashMap<>();
     private @Nullable GroupBinder groups;
     private @Nullable SubqueryBinder subqueries;
@@ -137,6 +138,18 @@ final class RelationScope implements Scope {
     void merge(String name, Scalar value, List<FromSource> joined) {
         joined.forEach(source -> mergedOfSources.put(new NamedColumn(source, name), value));
         merged.put(name, value);
+    }
+
+    /** Notes the columns that a join has in common. They come before those of the joins within it. */
+    void lead(FromSource first, List<Identifier> common) {
+        leading.computeIfAbsent(first, source -> new ArrayList<>()).addAll(0, common);
+    }
+
+    /** The common columns of the joins that begin with a source. */
+    List<Scalar> leading(FromSource source) {
+        return leading.getOrDefault(source, List.of()).stream()
+                .map(name -> merged(source, name.text()))
+                .toList();
     }
 
     /** The value of a column that a join of this source has in common, or null. */
@@ -349,6 +362,15 @@ final class RelationScope implements Scope {
 
     private @Nullable Scalar unqualified(PathExpression path) {
         Scalar shared = merged.get(path.root().text());
+        if (shared == null && !path.root().quoted()) {
+            shared = leading.values().stream()
+                    .flatMap(List::stream)
+                    .map(Identifier::text)
+                    .filter(path.root().text()::equalsIgnoreCase)
+                    .findFirst()
+                    .map(merged::get)
+                    .orElse(null);
+        }
         if (shared != null) {
             return path.steps().isEmpty() ? shared : PathSteps.stepInto(shared, path.steps());
         }
@@ -516,6 +538,14 @@ final class RelationScope implements Scope {
 
     private QueryException unknown(PathExpression path) {
         boolean isQualified = sources.stream().anyMatch(source -> source.isNamed(path.root()));
+        if (StatementNames.isDotted(path) && !knows(path.root())) {
+            names.refuseQualifier(
+                    sources.stream()
+                            .filter(FromSource.OfTable.class::isInstance)
+                            .map(source -> ((FromSource.OfTable) source).scope().table())
+                            .toList(),
+                    path.root());
+        }
         String name =
                 isQualified ? StatementFormatter.format(path) : path.root().text();
         long tables =

@@ -36,7 +36,7 @@ public final class ViewQueryBinder {
                 return new BoundView.OfItems(view, items.with(items.output(), ofView(view, items.columns())));
             }
         }
-        BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names);
+        BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names, inner);
         inner.views().derived().add(view);
         return new BoundView.OfRows(
                 new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
@@ -70,7 +70,7 @@ public final class ViewQueryBinder {
             return query;
         }
         BoundQuery closed = query.output() instanceof BoundQuery.AllAttributes ? closed(query, binding) : query;
-        return closed.with(closed.output(), BoundRelation.renamed(closed.columns(), names));
+        return closed.with(closed.output(), BoundRelation.renamed(closed.columns(), names, binding));
     }
 
     /** The same with the columns that are known of the table by now. */

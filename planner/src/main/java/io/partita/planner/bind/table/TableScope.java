@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnLabels;
 import io.partita.planner.bind.expression.KeyType;
@@ -68,6 +69,15 @@ public final class TableScope implements Scope {
     /** What the statement calls the table, or null if it has no alias. */
     public @Nullable String alias() {
         return alias == null ? null : alias.text();
+    }
+
+    /** The path of a column after the name of its table, which no other table of the statement can hide. */
+    public PathExpression qualified(Identifier column) {
+        Position at = column.position();
+        return new PathExpression(
+                alias != null ? alias : new Identifier(view != null ? view.view() : table.name(), true, at),
+                List.of(new NameStep(column, Position.NONE)),
+                at);
     }
 
     /** Whether the name stands for the table: its alias or, without one, its own name. */

@@ -1,19 +1,27 @@
 package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.StoredForm;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.UpdateValue;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,6 +55,21 @@ final class AssignedValueBinder {
                 : StoredForm.Origin.TEXT;
     }
 
+    /** Refuses a wrong label, or the malformed text of JSON or an array, while its position is known. */
+    static void tryLiteral(Expression written, ColumnRule column, Binding binding) {
+        boolean isDocument =
+                binding.has(Meaning.JSON_VALUES) && (column.type() == SqlType.JSON || column.type() == SqlType.LIST);
+        if (written instanceof Expression.StringLiteral text && (isDocument || column.hasLabels())) {
+            try {
+                AttributeValue unused = column.assign(
+                        AttributeValue.of(text.value()),
+                        Arguments.of(List.of(), Instant.EPOCH, Execution.of(binding.options())));
+            } catch (QueryException unfit) {
+                throw BindingRefusals.at(unfit, text.position());
+            }
+        }
+    }
+
     private static boolean isUntyped(Expression written) {
         return written instanceof Expression.StringLiteral
                 || written instanceof Expression.Parameter
@@ -54,7 +77,7 @@ final class AssignedValueBinder {
     }
 
     UpdateValue bind(Expression expression, Scalar bound) {
-        Scalar value = lifted(expression, bound);
+        Scalar value = lifted(expression, column.numbers() == null ? bound : unchecked(bound));
         expressions.expect(expression, new Scalar.Attribute(target));
         if (value instanceof Scalar.Missing) {
             throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());
@@ -75,6 +98,15 @@ final class AssignedValueBinder {
                         paths.attributes().stream()
                                 .filter(attribute -> !WriteScope.isSubquery(attribute))
                                 .toList());
+    }
+
+    /** The column checks the range of a sum, and the store can add only a plain one. */
+    private static Scalar unchecked(Scalar value) {
+        return value instanceof Scalar.Call call
+                        && call.function() == DialectFunction.IN_RANGE
+                        && StoreForms.isSum(call.operands().get(0))
+                ? call.operands().get(0)
+                : value;
     }
 
     /** The same with arguments for the literals that the plan does not depend on. */

@@ -4,14 +4,12 @@ import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
-import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.RemoveClause;
 import io.partita.parser.syntax.Statement.SetClause;
 import io.partita.parser.syntax.Statement.UpdateClause;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.bind.table.TableScope;
@@ -31,11 +29,8 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
-import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table takes a new key for a row. */
@@ -58,7 +53,9 @@ final class AssignmentBinder {
 
     List<Assignment> bind(List<? extends UpdateClause> clauses) {
         List<Assignment> assignments = new ArrayList<>(clauses.size());
-        for (UpdateClause clause : binding.has(Meaning.ARRAYS_FROM_ONE) ? withWholeArrays(clauses) : clauses) {
+        for (UpdateClause clause : binding.has(Meaning.ARRAYS_FROM_ONE)
+                ? new SubscriptAssignments(targets, expressions).toWholeColumns(clauses)
+                : clauses) {
             Assignment assignment = clause instanceof SetClause set ? set(set) : remove((RemoveClause) clause);
             checkDisjoint(assignments, assignment.path(), clause.position());
             assignments.add(assignment);
@@ -73,43 +70,6 @@ final class AssignmentBinder {
             }
         }
         return assignments;
-    }
-
-    /** Rewrites {@code a[1] = x, a[2] = y} as one assignment to the array, which may have to grow. */
-    private List<UpdateClause> withWholeArrays(List<? extends UpdateClause> clauses) {
-        List<UpdateClause> rewritten = new ArrayList<>();
-        Map<String, SetClause> arrays = new LinkedHashMap<>();
-        for (UpdateClause clause : clauses) {
-            if (!(clause instanceof SetClause set)
-                    || set.path().steps().isEmpty()
-                    || !(targets.resolve(set.path(), Use.ASSIGNED) instanceof Scalar.Attribute target)
-                    || target.path().isTopLevel()
-                    || !expressions.isSqlArray(
-                            new Scalar.Attribute(Path.of(target.path().attribute())))) {
-                rewritten.add(clause);
-                continue;
-            }
-            Position at = set.path().position();
-            if (target.path().steps().size() > 1
-                    || !(set.path().steps().get(set.path().steps().size() - 1) instanceof Expression.IndexStep step)) {
-                throw BindingRefusals.unsupported("SET takes one subscript of an array; assign the whole array", at);
-            }
-            String name = target.path().attribute();
-            Expression.PathExpression array =
-                    new Expression.PathExpression(new Identifier(name, true, at), List.of(), at);
-            List<Expression> arguments = List.of(
-                    arrays.containsKey(name) ? arrays.get(name).value() : array,
-                    new Expression.NumberLiteral(BigDecimal.valueOf(step.index()), at),
-                    set.value());
-            arrays.put(
-                    name,
-                    new SetClause(
-                            array,
-                            FunctionCall.of(new Identifier("ARRAY_SET", false, at), arguments, at),
-                            set.position()));
-        }
-        rewritten.addAll(arrays.values());
-        return rewritten;
     }
 
     private Path path(Expression.PathExpression expression, Use use) {
@@ -174,8 +134,8 @@ final class AssignmentBinder {
             // The write computes the value again.
             return new WritePlan.Remove(path);
         }
-        EnumOperands.requireLabel(table, path.attribute(), clause.value());
         if (path.steps().isEmpty()) {
+            AssignedValueBinder.tryLiteral(clause.value(), columns.of(path.attribute()), binding);
             IdentityColumn identity = IdentityColumn.of(table.description().definition());
             if (identity != null
                     && identity.identity().always()

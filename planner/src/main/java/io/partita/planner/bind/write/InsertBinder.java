@@ -18,7 +18,6 @@ import io.partita.parser.syntax.Statement.InsertValue;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
@@ -253,7 +252,7 @@ public final class InsertBinder {
                     && !(row.get(i) instanceof Expression.Parameter)) {
                 throw RowRules.takesNoValue(name, row.get(i).position());
             }
-            EnumOperands.requireLabel(table, name, row.get(i));
+            AssignedValueBinder.tryLiteral(row.get(i), rules.of(name), binding);
             Scalar value = values.bindValue(row.get(i));
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);

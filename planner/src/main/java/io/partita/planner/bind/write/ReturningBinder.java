@@ -16,6 +16,7 @@ import io.partita.planner.bind.query.SelectListBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.plan.WritePlan.Image;
 import io.partita.planner.model.plan.WritePlan.Returned;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +53,9 @@ final class ReturningBinder {
         checkImage(returning, image, statement);
         Scope names = others == null || others.written().others().isEmpty() ? scope : new ReturnedScope(scope, others);
         SelectListBinder list = new SelectListBinder(scope, new ExpressionBinder(binding, names));
-        List<Query.SelectItem> written = returning.items();
+        List<Query.SelectItem> written = names instanceof ReturnedScope && binding.has(Meaning.COLUMN_LISTS)
+                ? returning.items().stream().flatMap(this::withOtherTables).toList()
+                : returning.items();
         if (written.isEmpty() || (written.size() == 1 && isOwnStar(written.get(0)) && scope.view() == null)) {
             boolean whole = image == Image.ALL_NEW || image == Image.ALL_OLD;
             return new Returned(image, List.of(), whole ? SelectListBinder.known(scope.table()) : List.of());
@@ -67,6 +70,14 @@ final class ReturningBinder {
                 items.stream()
                         .map(item -> names instanceof ReturnedScope both ? both.describe(item) : item.column())
                         .toList());
+    }
+
+    private Stream<Query.SelectItem> withOtherTables(Query.SelectItem item) {
+        return item instanceof AllColumns star && star.qualifier().isEmpty()
+                ? Stream.concat(
+                        Stream.of(item),
+                        others.otherNames().map(name -> new AllColumns(Optional.of(name), star.position())))
+                : Stream.of(item);
     }
 
     private boolean isOwnStar(Query.SelectItem item) {

@@ -34,7 +34,7 @@ final class StoreForms {
         return isSum(value) ? forms.sum((Scalar.Call) value) : forms.firstKnown(value, column.takesAll());
     }
 
-    private static boolean isSum(Scalar value) {
+    static boolean isSum(Scalar value) {
         return value instanceof Scalar.Call call
                 && (call.function() == ScalarFunctions.PLUS || call.function() == ScalarFunctions.MINUS);
     }

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,21 +123,28 @@ final class WriteScope extends ForwardingScope {
 
     /** Whether a path begins with one of the other tables, or with a column that one of them is known to have. */
     boolean isKnownToOthers(Expression.PathExpression path) {
-        return written.others().filter(others -> names(others, path.root())).isPresent()
+        return otherNames()
+                        .anyMatch(
+                                name -> name.text().equalsIgnoreCase(path.root().text()))
                 || ViewOutputs.find(columns(new Query.AllColumns(Optional.empty(), path.position())), path.root())
                         .isPresent();
     }
 
-    private static boolean names(Relation relation, Identifier name) {
+    /** The names of the tables after FROM or USING, in their order. */
+    Stream<Identifier> otherNames() {
+        return written.others().stream().flatMap(WriteScope::names);
+    }
+
+    private static Stream<Identifier> names(Relation relation) {
         if (relation instanceof Relation.Join join) {
-            return names(join.left(), name) || names(join.right(), name);
+            return Stream.concat(names(join.left()), names(join.right()));
         }
         Optional<Identifier> own = relation instanceof Relation.TableReference table
                 ? table.alias().or(() -> Optional.of(table.table()))
                 : relation instanceof Relation.Derived derived
                         ? derived.alias()
                         : relation instanceof Relation.TableFunction function ? function.alias() : Optional.empty();
-        return own.filter(each -> each.text().equalsIgnoreCase(name.text())).isPresent();
+        return own.stream();
     }
 
     /** The columns that an item has in the query of the write. */

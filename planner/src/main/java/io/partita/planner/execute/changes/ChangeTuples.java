@@ -14,6 +14,7 @@ import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ClockReading;
 import io.partita.planner.model.expression.Moments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.plan.ChangeSource;
@@ -67,7 +68,9 @@ public final class ChangeTuples implements Cursor<Row> {
             }
             StreamDescription stream = streams.describe(all.get(all.size() - 1));
             ShardMerge.Range range = new ShardMerge.Range(
-                    start(source, since, stream, context), context.arguments().now(), source.follows());
+                    start(source, since, stream, context),
+                    ClockReading.STATEMENT_TIMESTAMP.read(context.arguments()),
+                    source.follows());
             return new ChangeTuples(source, new ShardMerge(streams, stream, range, ChangeRows::isVisible), context);
         });
     }
@@ -77,7 +80,7 @@ public final class ChangeTuples implements Cursor<Row> {
         if (since == null) {
             return source.follows() ? ShardPosition.End.LATEST : ShardPosition.End.TRIM_HORIZON;
         }
-        Instant now = context.arguments().now();
+        Instant now = ClockReading.STATEMENT_TIMESTAMP.read(context.arguments());
         Instant horizon = now.minus(Streams.RETENTION);
         if (since.isAfter(now)) {
             throw new QueryException(

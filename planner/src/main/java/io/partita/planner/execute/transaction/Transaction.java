@@ -19,6 +19,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,7 @@ import org.pcollections.PStack;
  * <p>Safe to share between threads; one statement at a time is executed.
  */
 public final class Transaction {
+    private @Nullable Instant start;
     private final ItemStore store;
     private final UsedTables tables;
     private final Supplier<TransactionLocks> owners;
@@ -574,5 +576,11 @@ public final class Transaction {
         if (blindWrites.equals(earlier)) {
             blindWrites = ConsPStack.empty();
         }
+    }
+
+    /** When its first statement began, given when the present one did. */
+    public Instant start(Instant ofStatement) {
+        start = start == null ? ofStatement : start;
+        return start;
     }
 }

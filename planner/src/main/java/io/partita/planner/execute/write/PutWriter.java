@@ -5,10 +5,12 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.read.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -21,7 +23,12 @@ import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.plan.WritePlan.Image;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.TransactionOptions;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, UPSERT and REPLACE of one row: one request, and of a row that is there another one to update it. */
@@ -31,10 +38,15 @@ final class PutWriter {
     private final WriteOptions options;
     private final IdentityValues numbers;
 
+    /** The rows that an upsert has written, or null if it may write one twice. The limit of a transaction bounds them. */
+    private final @Nullable Set<PrimaryKey> affected;
+
     PutWriter(WritePlan.Put put, Arguments arguments, IdentityValues numbers) {
         this.numbers = numbers;
         this.put = put;
         this.arguments = arguments;
+        this.affected =
+                put.conflict() == Conflict.UPDATE && writesRowsOnce(arguments.execution()) ? new HashSet<>() : null;
         WriteOptions conditional = put.conflict() == Conflict.REPLACE
                 ? WriteOptions.DEFAULT
                 : WriteOptions.onlyIf(WriteKeys.notExists(put.table()));
@@ -42,6 +54,12 @@ final class PutWriter {
         this.options = put.table()
                 .guard(new WriteOptions(
                         returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
+    }
+
+    private static boolean writesRowsOnce(@Nullable Execution execution) {
+        return execution != null
+                && execution.options().dialect().has(Meaning.UPSERT_ONCE)
+                && execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS;
     }
 
     IdentityValues numbers() {
@@ -83,6 +101,7 @@ final class PutWriter {
 
     private final class PendingPut implements PendingWrite {
         private final Item item;
+        private @Nullable PrimaryKey claimed;
 
         PendingPut(Item item) {
             this.item = item;
@@ -98,6 +117,7 @@ final class PutWriter {
             if (outcome instanceof WriteOutcome.Failed failed) {
                 return failed(failed.failure());
             }
+            claim(item);
             Item image = returnsOld() ? outcome.response().attributes() : item;
             return Step.over(new Written(1, put.returned() == null || image == null ? List.of() : List.of(image)));
         }
@@ -122,7 +142,26 @@ final class PutWriter {
             Arguments ofRow = arguments.with(AttributeValue.of(item.attributes()));
             GuardedWrites writes =
                     new GuardedWrites(put.table(), update.guard(), update.assignments(), put.returned(), ofRow);
+            if (affected != null
+                    && update.guard().conjuncts().stream().allMatch(conjunct -> conjunct.isTrue(existing, ofRow))) {
+                claim(existing);
+            }
             return writes.start(existing, () -> Step.on(this));
+        }
+
+        private void claim(Item row) {
+            if (affected == null) {
+                return;
+            }
+            affected.remove(claimed);
+            claimed = KeyValues.of(WriteKeys.schema(put.table()), row);
+            if (!affected.add(claimed)) {
+                throw new QueryException(
+                        QueryErrorCode.MORE_THAN_ONE_ROW,
+                        "ON CONFLICT DO UPDATE cannot write a row of \""
+                                + put.table().name()
+                                + "\" a second time; remove the duplicates from the new rows, for example with DISTINCT ON");
+            }
         }
     }
 }

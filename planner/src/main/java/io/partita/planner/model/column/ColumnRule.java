@@ -19,7 +19,6 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
-import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.Objects;
@@ -148,6 +147,11 @@ public final class ColumnRule {
                         && own.holds(others.max()));
     }
 
+    /** Whether it takes the labels of an enum, or arrays of them. */
+    public boolean hasLabels() {
+        return enumType != null;
+    }
+
     /** The range of its numbers, or null. */
     public @Nullable NumberBound numbers() {
         return bound instanceof NumberBound numbers ? numbers : null;
@@ -263,8 +267,9 @@ public final class ColumnRule {
                 boolean keepsNull = isOfSqlTable
                         && arguments.execution() != null
                         && arguments.execution().options().dialect().has(Meaning.JSON_VALUES);
-                AttributeValue json = JsonCoercion.JSONB.apply(value);
-                return keepsNull ? json : Jsonb.member(json);
+                return keepsNull
+                        ? JsonCoercion.JSONB.apply(value)
+                        : Conversions.convert(value, SqlType.JSON, arguments);
             } else if (isBytea && value instanceof StringValue text) {
                 return TypedText.BYTEA.read(text.value());
             } else if (canonical != null) {

@@ -14,6 +14,7 @@ import io.partita.planner.model.predicate.AttributePaths;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param packed by the names of their attributes
  * @param uniques the enforced ones, by name
  * @param checks the conditions of the enforced ones, by name
+ * @param fullMatches the checks that stand for MATCH FULL of a foreign key
  * @param generated the stored value of each generated column
  * @param columns each declared column as a part
  * @param rowIds null unless the table has no primary key
@@ -35,13 +37,14 @@ public record RowRules(
         Map<String, KeyParts> packed,
         Map<String, KeyParts> uniques,
         Map<String, Scalar> checks,
+        Set<String> fullMatches,
         Map<String, Scalar> generated,
         Map<String, KeyPart> columns,
         @Nullable Supplier<AttributeValue> rowIds) {
 
     /** Those of a table that has none. */
-    public static final RowRules NONE =
-            new RowRules("", new KeyParts(List.of(), null), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), null);
+    public static final RowRules NONE = new RowRules(
+            "", new KeyParts(List.of(), null), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Map.of(), null);
 
     /** Some columns as a key. */
     public KeyParts key(List<String> names) {
@@ -140,6 +143,13 @@ public record RowRules(
             String values = AttributePaths.of(List.of(condition)).attributes().stream()
                     .map(column -> RuleText.ofName(column) + " = " + KeyPart.describe(row.get(column)))
                     .collect(Collectors.joining(", "));
+            if (fullMatches.contains(name)) {
+                return new QueryException(
+                                QueryErrorCode.FOREIGN_KEY_VIOLATION,
+                                "the foreign key \"" + name + "\" of table \"" + table
+                                        + "\" is MATCH FULL, so all its columns are NULL or none: " + values)
+                        .breaking(name, table);
+            }
             return new QueryException(
                             QueryErrorCode.CHECK_VIOLATION,
                             "the check constraint \"" + name + "\" of table \"" + table + "\" is false for "

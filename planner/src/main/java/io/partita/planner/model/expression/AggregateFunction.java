@@ -56,7 +56,9 @@ public enum AggregateFunction implements WindowFunction {
     /** The only value of a scalar subquery; more than one row is an error (SQLSTATE 21000). */
     SINGLE_VALUE,
     /** Of the places of keys: a bit for each, the last one lowest, which is set where the grouping set leaves it out. */
-    GROUPING;
+    GROUPING,
+    /** A list of the first two values, for {@link OnlyValue}. */
+    FIRST_TWO;
 
     /** Whether it is a function of pairs of numbers. */
     public boolean takesPairs() {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param batch what the slots below zero stand for, the first for slot -1: the keys by which joins are looking up now,
  *     as lists, those of a join inside what another looks up behind those of the other
  * @param keys the same keys as they belong together, for each of these joins
- * @param now when the execution of the statement began, which is what CURRENT_TIMESTAMP is all the way through it
+ * @param now the value of CURRENT_TIMESTAMP: when the statement began, or its transaction if the dialect says so
  * @param zone in which the session reads clocks; null while a plan is made, which serves sessions of all zones
  * @param subqueries executes those that are no joins
  * @param stopCheck throws a {@link QueryException} if a long computation has to stop

@@ -1,6 +1,9 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -16,7 +19,11 @@ public enum DialectFunction implements ScalarFunction {
                             ? Arithmetic.divide(dividend, divisor)
                             : dividend.divideToIntegralValue(divisor))),
     /** The {@link PostgresqlText} of its first operand. The others are the name of its type, its scale, and the type of the elements of an array. */
-    TEXT(SqlType.STRING, DialectFunction::text);
+    TEXT(SqlType.STRING, DialectFunction::text),
+    /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
+    IN_RANGE(SqlType.NUMBER, DialectFunction::inRange),
+    /** A timestamp, or an array of them, as JSON spells it. The second operand names its type. */
+    JSON_TIME(SqlType.ANY, DialectFunction::jsonTime);
 
     private final SqlType result;
     private final Evaluation evaluation;
@@ -42,6 +49,36 @@ public enum DialectFunction implements ScalarFunction {
                         : ValueForm.decimal(scale),
                 arguments::timeZone);
         return text == null ? value : AttributeValue.of(text);
+    }
+
+    private static @Nullable AttributeValue inRange(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        IntegerRange range = IntegerRange.valueOf(Conversions.name(operands.get(1)));
+        if (value instanceof AttributeValue.NumberValue number && !range.contains(number.value())) {
+            throw new QueryException(
+                    QueryErrorCode.NUMBER_OUT_OF_RANGE,
+                    number.text() + " is out of the range of " + range
+                            + "; cast an operand to a wider type, such as NUMERIC");
+        }
+        return value;
+    }
+
+    private static @Nullable AttributeValue jsonTime(List<Scalar> operands, Row row, Arguments arguments) {
+        SqlType type = SqlType.valueOf(Conversions.name(operands.get(1)));
+        return Spread.map(
+                operands.get(0),
+                row,
+                arguments,
+                value -> ArrayOperator.map(
+                        value,
+                        each -> each instanceof AttributeValue.StringValue time
+                                ? AttributeValue.of(PostgresqlText.inJson(time.value(), type, arguments::timeZone))
+                                : each));
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return this == IN_RANGE || this == JSON_TIME;
     }
 
     @Override

@@ -34,7 +34,7 @@ public enum JsonCoercion implements ScalarFunction {
         if (!(value instanceof StringValue text)) {
             return value;
         } else if (this == JSONB) {
-            return Jsonb.whole(ValueJson.parse(text.value()));
+            return Jsonb.parse(text.value());
         } else if (this == TEXT) {
             return AttributeValue.of(ValueJson.of(text));
         }

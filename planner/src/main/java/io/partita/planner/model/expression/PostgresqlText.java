@@ -20,6 +20,7 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,8 @@ public final class PostgresqlText {
 
     private static final int LARGEST_PLAIN = 14;
     private static final int LARGEST_PLAIN_REAL = 5;
+
+    private static final Pattern WHOLE_HOURS = Pattern.compile("T.*[-+]\\d\\d$");
 
     private PostgresqlText() {}
 
@@ -87,6 +90,11 @@ public final class PostgresqlText {
         return exponent >= SMALLEST_PLAIN && exponent <= (isReal ? LARGEST_PLAIN_REAL : LARGEST_PLAIN)
                 ? number.toPlainString()
                 : number.scaleByPowerOfTen(-exponent).toPlainString() + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
+
+    /** JSON has a T within a timestamp, and the minutes of every offset. */
+    static String inJson(String stored, SqlType type, Supplier<ZoneId> zone) {
+        return WHOLE_HOURS.matcher(time(stored, type, zone).replace(' ', 'T')).replaceFirst("$0:00");
     }
 
     private static String time(String stored, SqlType type, Supplier<ZoneId> zone) {

@@ -11,7 +11,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.ArrayText;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -99,9 +98,14 @@ final class ArrayFunctions {
                                     .toList())),
             lenient(
                     Theme.DOCUMENT,
-                    "ARRAY_SET(list LIST, place NUMBER, element ANY) LIST",
+                    "ARRAY_SET(list LIST, place NUMBER, element ANY [, inner NUMBER, ...]) LIST",
                     "with the element at a place from 1; NULL fills a gap",
-                    ArrayFunctions::set),
+                    SubscriptWrites::element),
+            lenient(
+                    Theme.DOCUMENT,
+                    "ARRAY_SET_SLICE(list LIST, other LIST, first NUMBER, last NUMBER) LIST",
+                    "with the elements of the other between two places from 1",
+                    SubscriptWrites::slice),
             lenient(
                     Theme.DOCUMENT,
                     "ARRAY_INDEX(list LIST|SET, element ANY [, start NUMBER]) INTEGER",
@@ -144,7 +148,7 @@ final class ArrayFunctions {
         return ArrayOperator.leaves(in.value(0)).stream().filter(Truth::isKnown).collect(Collectors.toSet());
     }
 
-    private static List<AttributeValue> orEmpty(Inputs in, int place) {
+    static List<AttributeValue> orEmpty(Inputs in, int place) {
         return in.isNull(place) ? List.of() : in.elements(place);
     }
 
@@ -166,17 +170,6 @@ final class ArrayFunctions {
         return IntStream.rangeClosed(Math.max(1, start), elements.size())
                 .filter(place -> elements.get(place - 1).equals(in.value(1)))
                 .mapToObj(AttributeValue::of);
-    }
-
-    private static AttributeValue set(Inputs in) {
-        if (in.isNull(1) || in.integer(1) < 1) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, "the places of an array count from 1");
-        }
-        Elements.requireSize(in.integer(1));
-        List<AttributeValue> elements = new ArrayList<>(orEmpty(in, 0));
-        elements.addAll(Collections.nCopies(Math.max(0, in.integer(1) - elements.size()), NULL));
-        elements.set(in.integer(1) - 1, in.value(2));
-        return Elements.list(elements);
     }
 
     private static @Nullable AttributeValue quantified(Inputs in, ScalarFunctions junction) {

@@ -90,6 +90,11 @@ final class JsonFunctions {
                     "JSONB_INSERT(document JSON, keys LIST, value JSON [, after BOOLEAN]) JSON",
                     "with a new member, or a new element before or after a path",
                     JsonEdit::insert),
+            lenient(
+                    Theme.DOCUMENT,
+                    "JSONB_PUT(document JSON, value JSON, key STRING|NUMBER, ...) JSON",
+                    "with the value at a path; adds every step that is absent",
+                    SubscriptWrites::member),
             strict(
                     Theme.DOCUMENT,
                     "JSONB_DELETE(document JSON, key STRING|NUMBER|LIST) JSON",

@@ -108,12 +108,17 @@ public final class StatementNames {
         return use(List.of(table), name, use);
     }
 
-    /** The same for the first name of a path. Before a dot, it may have been meant as a table. */
-    public String use(List<SqlTable> tables, PathExpression path, Use use) {
-        if (!path.steps().isEmpty()
+    /** Whether a dot follows the first name of a path. */
+    public static boolean isDotted(PathExpression path) {
+        return !path.steps().isEmpty()
                 && path.steps().get(0) instanceof NameStep first
                 && !first.isSubscript()
-                && !path.beginsWithArrow()) {
+                && !path.beginsWithArrow();
+    }
+
+    /** The same for the first name of a path. Before a dot, it may have been meant as a table. */
+    public String use(List<SqlTable> tables, PathExpression path, Use use) {
+        if (isDotted(path)) {
             qualifiers.add(path.root().text());
         }
         return use(tables, path.root(), use);
@@ -141,6 +146,9 @@ public final class StatementNames {
         boolean needsOpenTable = known.isEmpty()
                 ? use != Use.REMOVED
                 : use == Use.ASSIGNED && known.get().origin() == Column.Origin.SAMPLED;
+        if (known.isEmpty() && use == Use.READ && qualifiers.contains(name.text())) {
+            refuseQualifier(tables, name);
+        }
         if (needsOpenTable && tables.stream().allMatch(SqlTable::isClosed)) {
             throw describe(mention).refusalOfClosedTable();
         } else if (needsOpenTable && closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
@@ -158,6 +166,17 @@ public final class StatementNames {
         String attribute = known.map(Column::name).orElse(name.text());
         tables.forEach(table -> listener.accept(table, attribute));
         return attribute;
+    }
+
+    /** Refuses an unknown name before a dot, if the tables can have no undeclared attribute that it might mean. */
+    public void refuseQualifier(List<SqlTable> tables, Identifier name) {
+        if (closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE,
+                    "there is no table \"" + name.text()
+                            + "\" here; add it to FROM, or write the alias that it has there",
+                    name.position());
+        }
     }
 
     /** Records that the statement tests whether an attribute exists, so that its absence is expected. */

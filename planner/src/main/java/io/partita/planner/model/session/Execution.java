@@ -45,6 +45,7 @@ public final class Execution extends CallLimit {
     private volatile boolean isOnTrial;
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
+    private volatile @Nullable StatementClock clock;
     private Map<String, String> settings = Map.of();
     private volatile Consumer<Progress> listener = progress -> {};
 
@@ -76,6 +77,7 @@ public final class Execution extends CallLimit {
         Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
         child.drawn = drawn;
+        child.clock = clock;
         child.settings = settings;
         return child;
     }
@@ -121,6 +123,15 @@ public final class Execution extends CallLimit {
             catalogState = create.get();
         }
         return type.cast(catalogState);
+    }
+
+    public void setClock(StatementClock ofStatement) {
+        clock = ofStatement;
+    }
+
+    /** Null where every function of the present gives the start of the statement. */
+    public @Nullable StatementClock clock() {
+        return clock;
     }
 
     /** Names the holder of the advisory locks that the statement takes. */

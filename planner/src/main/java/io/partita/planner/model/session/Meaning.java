@@ -9,6 +9,16 @@ public enum Meaning {
     WIDER_DEFINITIONS,
     /** The quotient of whole numbers is cut to a whole number. */
     WHOLE_DIVISION,
+    /** A sum or product of whole numbers fails beyond the range of their type. */
+    INTEGER_OVERFLOW,
+    /** A date that is shifted by an interval, or truncated, is a timestamp. */
+    DATES_WIDEN,
+    /** NOW() is the start of the transaction, and CLOCK_TIMESTAMP() reads the clock. */
+    TRANSACTION_TIME,
+    /** A star has the columns of USING first, and in RETURNING those of all tables. A list of names may leave out the last columns. */
+    COLUMN_LISTS,
+    /** An upsert fails if two of its rows meet the same row. */
+    UPSERT_ONCE,
     /** A backslash escapes in LIKE unless ESCAPE names another character. */
     LIKE_BACKSLASH,
     /** The first element of an array has the number 1. */

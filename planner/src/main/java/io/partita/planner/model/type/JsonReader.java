@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Reads attribute values from JSON. */
 final class JsonReader {
     private static final JsonFactory FACTORY = JsonFactory.builder()
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(ValueJson.MAX_DEPTH)
                     .build())
@@ -37,8 +35,9 @@ final class JsonReader {
         this.in = in;
     }
 
-    static AttributeValue read(String text) {
+    static AttributeValue read(String text, boolean takesDuplicates) {
         try (JsonParser in = FACTORY.createParser(text)) {
+            in.configure(JsonParser.Feature.STRICT_DUPLICATE_DETECTION, !takesDuplicates);
             AttributeValue value = new JsonReader(in).value(in.nextToken());
             if (in.nextToken() != null) {
                 throw refused("one value is expected", in.currentTokenLocation());

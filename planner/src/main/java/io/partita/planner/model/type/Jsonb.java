@@ -22,6 +22,11 @@ public final class Jsonb {
 
     private Jsonb() {}
 
+    /** Reads JSON text. Of two equal keys, the last counts. */
+    public static AttributeValue parse(String text) {
+        return whole(JsonReader.read(text, true));
+    }
+
     /** A member as a value of its own. An absent member is SQL's NULL. */
     public static AttributeValue whole(@Nullable AttributeValue member) {
         return member == null ? AttributeValue.nullValue() : member.type() == AttributeType.NULL ? NULL : member;

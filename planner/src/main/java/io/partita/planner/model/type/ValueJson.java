@@ -33,6 +33,6 @@ public final class ValueJson {
      *     too deep; NUMBER_OUT_OF_RANGE if a number does not fit the data model
      */
     public static AttributeValue parse(String text) {
-        return JsonReader.read(text);
+        return JsonReader.read(text, false);
     }
 }

@@ -6,10 +6,14 @@ import io.partita.parser.syntax.Expression.Quantifier;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.expression.ComparisonFunctions;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.OnlyValue;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SubqueryFunction.Form;
 import io.partita.planner.model.predicate.PredicateKinds;
+import io.partita.planner.optimize.algebra.node.AggregateOperator;
+import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.StandardOperators;
 import io.partita.planner.optimize.algebra.node.Types;
@@ -27,6 +31,8 @@ import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.fun.SqlQuantifyOperator;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.apache.calcite.tools.RelBuilder;
+import org.apache.calcite.util.ImmutableBitSet;
 
 /** Scalars over the fields of a SELECT as Calcite's expressions, subqueries among them. */
 final class BlockExpressions {
@@ -160,7 +166,22 @@ final class BlockExpressions {
                 || (place == SubqueryPlace.PERHAPS
                         && !isOneRow(rows)
                         && RelOptUtil.getVariablesUsed(rows).isEmpty());
-        return isExecuted ? executed(value, value.query(), Form.VALUE) : RexSubQuery.scalar(rows);
+        return isExecuted ? executed(value, value.query(), Form.VALUE) : onlyValue(rows);
+    }
+
+    private RexNode onlyValue(RelNode rows) {
+        if (isOneRow(rows)
+                || RelOptUtil.getVariablesUsed(rows).isEmpty()
+                || Boolean.TRUE.equals(
+                        rows.getCluster().getMetadataQuery().areColumnsUnique(rows, ImmutableBitSet.of()))) {
+            return RexSubQuery.scalar(rows);
+        }
+        RelBuilder builder = RelBuilders.FACTORY.create(rows.getCluster(), null).push(rows);
+        builder.aggregate(
+                builder.groupKey(),
+                builder.aggregateCall(AggregateOperator.of(AggregateFunction.FIRST_TWO, List.of()), builder.field(0)));
+        return block.rex()
+                .makeCall(Types.ANY, ScalarOperator.of(OnlyValue.ONLY), List.of(RexSubQuery.scalar(builder.build())));
     }
 
     private static boolean isOneRow(RelNode rows) {

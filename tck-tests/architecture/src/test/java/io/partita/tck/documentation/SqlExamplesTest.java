@@ -69,7 +69,10 @@ class SqlExamplesTest {
             boolean isLast =
                     example.lines().stream().skip(i + 1L).allMatch(below -> below.isBlank() || below.startsWith("--"));
             if (!text.toString().isBlank()
-                    && (isLast || text.toString().stripTrailing().endsWith(";"))) {
+                    && (isLast
+                            || text.toString()
+                                    .stripTrailing()
+                                    .endsWith(text.indexOf("FROM STDIN") < 0 ? ";" : "\\."))) {
                 List<String> expected = example.lines().stream()
                         .skip(i + 1L)
                         .takeWhile(below -> below.startsWith(ANSWER))

@@ -1,21 +1,30 @@
 package io.partita.tools.flyway;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.configuration.Configuration;
 import org.flywaydb.core.internal.parser.Parser;
 import org.flywaydb.core.internal.parser.ParserContext;
 import org.flywaydb.core.internal.parser.ParsingContext;
 import org.flywaydb.core.internal.parser.PeekingReader;
+import org.flywaydb.core.internal.parser.Recorder;
+import org.flywaydb.core.internal.parser.StatementType;
 import org.flywaydb.core.internal.parser.Token;
 import org.flywaydb.core.internal.parser.TokenType;
+import org.flywaydb.core.internal.sqlscript.Delimiter;
+import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
 
-/** Splits a migration into statements. A semicolon in {@code $$…$$} or {@code E'…'} ends none. */
+/** Splits a migration into statements. A semicolon in {@code $$…$$} or {@code E'…'} ends none, and COPY keeps its rows. */
 final class ScriptParser extends Parser {
     private static final int LOOKAHEAD = 2;
     private static final int LONGEST_QUOTE = 256;
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{Nd}_]*+)?\\$");
+
+    private static final Pattern COPY =
+            Pattern.compile("(?is)(?:\\s++|--[^\\n]*+|/\\*.*?\\*/)*+(COPY\\s.*\\bFROM\\s+STDIN\\b.*)");
 
     ScriptParser(Configuration configuration, ParsingContext context) {
         super(configuration, context, LOOKAHEAD);
@@ -42,5 +51,54 @@ final class ScriptParser extends Parser {
             reader.swallowUntilIncludingWithEscape('\'', true, '\\');
         }
         return new Token(TokenType.STRING, offset, line, column, null, null, context.getParensDepth());
+    }
+
+    @Override
+    protected ParsedSqlStatement createStatement(
+            PeekingReader reader,
+            Recorder recorder,
+            int offset,
+            int line,
+            int column,
+            int codeOffset,
+            int codeLine,
+            int codeColumn,
+            StatementType type,
+            boolean isTransactional,
+            Delimiter delimiter,
+            String sql,
+            List<Token> tokens,
+            boolean isBatchable)
+            throws IOException {
+        Matcher copy = COPY.matcher(sql);
+        boolean isCopy = copy.matches();
+        return super.createStatement(
+                reader,
+                recorder,
+                offset,
+                line,
+                column,
+                codeOffset,
+                codeLine,
+                codeColumn,
+                type,
+                isTransactional,
+                delimiter,
+                isCopy ? copy.group(1) + ";\n" + rows(reader, codeLine) : sql,
+                tokens,
+                isBatchable && !isCopy);
+    }
+
+    /** The lines after the present one, up to and with the line that ends the rows. */
+    private static String rows(PeekingReader reader, int line) throws IOException {
+        StringBuilder rows = new StringBuilder();
+        reader.readUntilIncluding('\n');
+        for (String row = reader.readUntilIncluding('\n'); !row.isEmpty(); row = reader.readUntilIncluding('\n')) {
+            rows.append(row);
+            if (row.stripTrailing().equals("\\.")) {
+                return rows.toString();
+            }
+        }
+        throw new FlywayException("the rows of the COPY in line " + line + " have no end; add a line \\. after them");
     }
 }

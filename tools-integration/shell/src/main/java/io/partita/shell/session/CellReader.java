@@ -42,16 +42,34 @@ public final class CellReader {
         return cells;
     }
 
+    /** The cells with the driver's text of numbers, documents and binaries, which is PostgreSQL's in that dialect. */
+    List<Cell> driverCells() throws SQLException {
+        List<Cell> cells = cells();
+        for (int i = 0; i < cells.size(); i++) {
+            Cell.Kind kind = cells.get(i).kind();
+            if (kind == Cell.Kind.NUMBER || kind == Cell.Kind.DOCUMENT || kind == Cell.Kind.BINARY) {
+                cells.set(i, new Cell(kind, rows.getString(i + 1)));
+            }
+        }
+        return cells;
+    }
+
+    /** Whether a value of the current row is the binary that stands for JSON's null. */
+    public boolean isJsonNull(int column) throws SQLException {
+        return rows.getStored(column) instanceof byte[] bytes
+                && bytes.length == JSON_NULL.length()
+                && JSON_NULL.equals(rows.getString(column));
+    }
+
     private Cell cell(int column) throws SQLException {
         Object stored = rows.getStored(column);
         if (stored == null) {
             return rows.wasMissing() ? Cell.MISSING : Cell.NULL;
         }
-        if (stored instanceof String
-                || (stored instanceof byte[] bytes
-                        && bytes.length == JSON_NULL.length()
-                        && JSON_NULL.equals(rows.getString(column)))) {
-            // A string in a JSON column gets its quotes, and JSON's null is stored as a binary.
+        if (stored instanceof byte[] && isJsonNull(column)) {
+            return new Cell(Cell.Kind.DOCUMENT, JSON_NULL);
+        } else if (stored instanceof String) {
+            // A string in a JSON column gets its quotes.
             return Cell.of(rows.getString(column));
         }
         boolean isEncodedTime = stored instanceof Number && temporal.get(column - 1);

@@ -151,8 +151,10 @@ final class StatementRunner {
         RowPrinter printer = settings.printer(results.writer(), !follows && !DESCRIPTIONS.contains(FirstWord.of(text)));
         printer.columns(labels);
         long count = 0;
+        boolean isAsInPsql = settings.isForPeople()
+                && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
         while (rows.next()) {
-            printer.row(reader.cells());
+            printer.row(isAsInPsql ? reader.driverCells() : reader.cells());
             count++;
             if (follows) {
                 printer.flush();

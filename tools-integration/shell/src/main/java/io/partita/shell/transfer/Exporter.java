@@ -82,13 +82,16 @@ public final class Exporter {
 
     private void writeItems(ResultSet result, FileForm form) throws SQLException, IOException {
         PartitaResultSet stored = result.unwrap(PartitaResultSet.class);
-        List<String> labels = new CellReader(result).labels();
+        CellReader reader = new CellReader(result);
+        List<String> labels = reader.labels();
         while (result.next()) {
             Map<String, @Nullable Object> item = new LinkedHashMap<>();
             for (int i = 0; i < labels.size(); i++) {
                 Object value = stored.getStored(i + 1);
                 if (value != null || !stored.wasMissing()) {
-                    item.put(labels.get(i), value);
+                    boolean isJsonNull =
+                            form != FileForm.DYNAMODB_JSON && value instanceof byte[] && reader.isJsonNull(i + 1);
+                    item.put(labels.get(i), isJsonNull ? null : value);
                 }
             }
             write(item, form);

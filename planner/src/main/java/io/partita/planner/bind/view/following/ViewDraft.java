@@ -2,6 +2,7 @@ package io.partita.planner.bind.view.following;
 
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,6 +85,9 @@ final class ViewDraft {
             return columns;
         }
         useByPlace(columns);
-        return named;
+        return dialect.has(Meaning.COLUMN_LISTS)
+                ? Stream.concat(named.stream(), columns.stream().skip(named.size()))
+                        .toList()
+                : named;
     }
 }

@@ -60,7 +60,7 @@ public final class Aggregation {
         this.call = call;
         this.arguments = arguments;
         this.countsNulls = switch (call.function()) {
-            case ARRAY_AGG, ANY_VALUE, SINGLE_VALUE -> true;
+            case ARRAY_AGG, ANY_VALUE, SINGLE_VALUE, FIRST_TWO -> true;
             default -> false;
         };
         this.operand = call.operands().isEmpty() ? null : call.operands().get(0);
@@ -90,7 +90,7 @@ public final class Aggregation {
     /** About what an accumulator takes on the heap, without the values that it counts itself. */
     long accumulatorBytes() {
         long function = switch (call.function()) {
-            case COUNT, MIN, MAX, FOLDED_MIN, FOLDED_MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE -> 24;
+            case COUNT, MIN, MAX, FOLDED_MIN, FOLDED_MAX, EVERY, SOME, ANY_VALUE, SINGLE_VALUE, FIRST_TWO -> 24;
             case SUM, AVG, GROUPING -> 80;
             case INTERVAL_SUM, INTERVAL_AVG -> 176;
             default -> call.function().takesPairs() ? 288 : 144;
@@ -160,7 +160,7 @@ public final class Aggregation {
             case BIT_XOR -> new CombinedBits(BigInteger::xor);
             case EVERY, SOME -> new BooleanAggregate(function == AggregateFunction.EVERY);
             case GROUPING -> new FixedValue(AttributeValue.of(0));
-            case ANY_VALUE, SINGLE_VALUE -> new FirstValue(function == AggregateFunction.SINGLE_VALUE, memory);
+            case ANY_VALUE, SINGLE_VALUE, FIRST_TWO -> new FirstValue(function, memory);
             case ARRAY_AGG -> new CollectedValues(order, arguments, memory, AttributeValue::of);
             case PERCENTILE_CONT, PERCENTILE_DISC, INTERVAL_PERCENTILE -> {
                 AttributeValue fraction = call.operands().get(1).evaluate(Row.EMPTY, arguments);

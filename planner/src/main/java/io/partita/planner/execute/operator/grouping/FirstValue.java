@@ -3,21 +3,23 @@ package io.partita.planner.execute.operator.grouping;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NullValue;
 import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.OnlyValue;
 import io.partita.planner.model.expression.Row;
-import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** ANY_VALUE, which takes the first, and SINGLE_VALUE, which allows no second. */
+/** ANY_VALUE, which takes the first, SINGLE_VALUE, which allows no second, and FIRST_TWO. */
 final class FirstValue implements Accumulator.Mergeable {
-    private final boolean single;
+    private final AggregateFunction function;
     private final MemoryBound memory;
     private @Nullable AttributeValue first;
+    private @Nullable AttributeValue second;
 
-    FirstValue(boolean single, MemoryBound memory) {
+    FirstValue(AggregateFunction function, MemoryBound memory) {
         this.memory = memory;
-        this.single = single;
+        this.function = function;
     }
 
     @Override
@@ -25,17 +27,18 @@ final class FirstValue implements Accumulator.Mergeable {
         if (first == null) {
             memory.replace(null, value);
             first = value;
-        } else if (single) {
-            throw new QueryException(
-                    QueryErrorCode.MORE_THAN_ONE_ROW,
-                    "a subquery that stands for one value returned more than one row;"
-                            + " add a condition or LIMIT 1, or use IN or EXISTS");
+        } else if (function == AggregateFunction.SINGLE_VALUE) {
+            throw OnlyValue.severalRows();
+        } else if (function == AggregateFunction.FIRST_TWO && second == null) {
+            memory.replace(null, value);
+            second = value;
         }
     }
 
     @Override
     public AttributeValue state() {
-        return AttributeValue.of(first == null ? List.of() : List.of(first));
+        return AttributeValue.of(
+                Stream.of(first, second).filter(Objects::nonNull).toList());
     }
 
     @Override
@@ -45,6 +48,6 @@ final class FirstValue implements Accumulator.Mergeable {
 
     @Override
     public AttributeValue result() {
-        return first == null ? NullValue.NULL : first;
+        return function == AggregateFunction.FIRST_TWO ? state() : first == null ? NullValue.NULL : first;
     }
 }

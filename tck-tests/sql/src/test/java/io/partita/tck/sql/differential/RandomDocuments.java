@@ -34,6 +34,8 @@ record RandomDocuments(Choices choices) {
             List.of("'a'::text", "'b'::text", "'1'::text", "'null'::text"),
             "b",
             List.of("TRUE", "n > 0"),
+            "time",
+            List.of("'2024-05-17 10:00:00.5+02'::timestamptz", "'2024-05-17 10:00'::timestamp"),
             "path",
             List.of("'{a}'", "'{0}'", "'{a,0}'", "'{b,-1}'", "'{1,a}'", "'{5}'"));
 
@@ -45,6 +47,14 @@ record RandomDocuments(Choices choices) {
                     "$j -> ($t)",
                     "$j -> ($n)",
                     "$j #> $path",
+                    "$j || $j -> 'a'",
+                    "$j - $t -> 0 || $j",
+                    "$j -> $n - 1",
+                    "$j || $document #> $path",
+                    "($j)[$t]",
+                    "($j)[$n]",
+                    "to_jsonb($time)",
+                    "jsonb_build_array($time, ARRAY[$time])",
                     "$j || $j",
                     "$j || $document",
                     "$j - $t",
@@ -88,6 +98,7 @@ record RandomDocuments(Choices choices) {
             "n",
             List.of(
                     "($ns)[1]",
+                    "ns[-1]",
                     "($ns)[$n]",
                     "cardinality($ts)",
                     "array_length($ns, 1)",
@@ -100,6 +111,7 @@ record RandomDocuments(Choices choices) {
             List.of(
                     "$j ->> 'a'",
                     "$j ->> 1",
+                    "$j || $j ->> 1 || $t",
                     "$j ->> -1",
                     "$j #>> $path",
                     "$j::text",
@@ -118,6 +130,13 @@ record RandomDocuments(Choices choices) {
                     "$j ??| $ts",
                     "$j ??& $ts",
                     "$j = $j",
+                    "$j < $j",
+                    "$j >= $document",
+                    "$j BETWEEN $j AND $j",
+                    "$ns < $ns",
+                    "$ts >= $ts",
+                    "$ms > $ms",
+                    "$ms <= '{calm}'",
                     "$j <> $document",
                     "$j IS NULL",
                     "$ns @> $ns",
@@ -135,12 +154,25 @@ record RandomDocuments(Choices choices) {
 
     private static final List<String> QUERIES = List.of(
             "SELECT $any, $b FROM things ORDER BY id",
+            "SELECT id FROM things ORDER BY $any, id",
+            "SELECT DISTINCT $any FROM things ORDER BY 1 DESC",
+            "SELECT $j FROM things UNION SELECT $j FROM things ORDER BY 1",
+            "SELECT RANK() OVER (ORDER BY $any) FROM things ORDER BY id",
+            "SELECT MIN($ns), MAX($ts), MAX($ms), array_agg(id ORDER BY $j, id) FROM things",
             "SELECT id, $any FROM things WHERE $b ORDER BY $m, id",
             "SELECT v FROM (SELECT id, $any AS v FROM things) q ORDER BY id",
             "SELECT jsonb_agg($any ORDER BY id), array_agg($t ORDER BY id), MAX($m) FROM things",
             "SELECT $any, MIN(id) FROM things GROUP BY 1 ORDER BY 2",
             "SELECT id, v FROM things, jsonb_array_elements($j || '[]') WITH ORDINALITY e (v, place) ORDER BY id, place",
             "SELECT id, v FROM things, unnest($ms) v ORDER BY id, v");
+
+    /** An empty array would begin at its first subscript in PostgreSQL, and a list cannot. */
+    private static final List<String> PARTS = List.of(
+            "ns[$place] = $n, ns[$place] = $n WHERE cardinality(ns) > 0",
+            "ts[2:3] = ARRAY[$t, $t] WHERE cardinality(ts) > 0",
+            "ms[1] = $m WHERE $b",
+            "j['c'][$place] = $j, j['k' || id] = $document WHERE j IS NULL OR jsonb_typeof(j) = 'object'",
+            "j[$place] = $j WHERE jsonb_typeof(j) = 'array'");
 
     String insert(int id) {
         return COLUMNS.stream()
@@ -149,6 +181,9 @@ record RandomDocuments(Choices choices) {
     }
 
     String statement() {
+        if (choices.percent(8)) {
+            return filled("UPDATE things SET " + choices.oneOf(PARTS), DEPTH);
+        }
         String column = choices.oneOf(COLUMNS);
         return filled(
                 choices.percent(20)
@@ -164,6 +199,8 @@ record RandomDocuments(Choices choices) {
     private String value(String kind, int depth) {
         if (kind.equals("any")) {
             return value(choices.oneOf(COLUMNS), depth);
+        } else if (kind.equals("place")) {
+            return choices.either("1", "2", "5", "id + 1");
         } else if (kind.equals("document")) {
             return "'" + json(2) + "'";
         } else if (FORMS.containsKey(kind) && choices.below(DEPTH) < depth) {
@@ -177,7 +214,7 @@ record RandomDocuments(Choices choices) {
             case 0 -> choices.either("1", "2.5", "null", "true", "\"a\"", "\"1\"", "[]", "{}");
             case 1 -> "[" + json(depth - 1) + "," + json(depth - 1) + "]";
             case 2 -> "{\"a\":" + json(depth - 1) + "}";
-            default -> "{\"b\":" + json(depth - 1) + ",\"aa\":" + json(depth - 1) + "}";
+            default -> "{\"b\":" + json(depth - 1) + choices.either(",\"aa\":", ",\"b\":") + json(depth - 1) + "}";
         };
     }
 }

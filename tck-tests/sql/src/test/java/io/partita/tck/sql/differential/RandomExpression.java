@@ -28,6 +28,10 @@ final class RandomExpression {
         return queries.reference().isWhole();
     }
 
+    boolean isInPostgresql() {
+        return queries.reference().dialect().equals("postgresql");
+    }
+
     String of(Kind kind, Scope scope, int depth) {
         return switch (kind) {
             case NUMBER -> numbers.text(scope, depth);

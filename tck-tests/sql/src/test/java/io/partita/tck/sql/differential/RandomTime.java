@@ -63,8 +63,9 @@ final class RandomTime {
         };
     }
 
-    private static String sameAsDate(String text) {
-        return RandomStatement.either(text, "CAST(" + text + " AS DATE)");
+    private String sameAsDate(String text) {
+        String date = "CAST(" + text + " AS DATE)";
+        return expressions.isInPostgresql() ? date : RandomStatement.either(text, date);
     }
 
     String timestamp(Scope scope, int depth) {
@@ -79,7 +80,10 @@ final class RandomTime {
             case 2 ->
                 "DATE_TRUNC(" + choices.either("'hour'", "'day'", "'month'", "'minute'", "'second'") + ", " + operand
                         + ")";
-            case 3 -> "CAST(" + date(scope, depth - 1) + " AS TIMESTAMP)";
+            case 3 ->
+                expressions.isInPostgresql() && choices.percent(50)
+                        ? "(" + date(scope, depth - 1) + " + " + days() + ")"
+                        : "CAST(" + date(scope, depth - 1) + " AS TIMESTAMP)";
             case 4 ->
                 choices.either("COALESCE(", "GREATEST(", "LEAST(") + operand + ", "
                         + (choices.percent(40) ? beside(Kind.TIMESTAMP) : timestamp(scope, depth - 1)) + ")";

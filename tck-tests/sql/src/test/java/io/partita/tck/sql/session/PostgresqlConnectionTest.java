@@ -108,6 +108,18 @@ class PostgresqlConnectionTest {
     }
 
     @Test
+    void nowStaysWithinATransaction() throws SQLException {
+        connection.setAutoCommit(false);
+        statement.execute("INSERT INTO notes (id, seen) VALUES (1, NOW())");
+        statement.execute(
+                "INSERT INTO notes (id, seen) VALUES (2, CURRENT_TIMESTAMP), (3, STATEMENT_TIMESTAMP()), (4, CLOCK_TIMESTAMP())");
+        String ofNow = "SELECT id FROM notes WHERE seen = NOW() ORDER BY id";
+        assertThat(rows(statement.executeQuery(ofNow), "id")).containsExactly("1", "2");
+        connection.commit();
+        assertThat(rows(statement.executeQuery(ofNow), "id")).isEmpty();
+    }
+
+    @Test
     void aShownDefinitionKeepsTheCaseOfItsNames() throws SQLException {
         String definition = rows(statement.executeQuery("SHOW CREATE TABLE notes"), "statement")
                 .get(0);

@@ -7,10 +7,12 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.sql.Types;
 import org.junit.jupiter.api.Test;
+import org.postgresql.util.PGobject;
 
 /** JSON and arrays through JDBC, as programs for PostgreSQL bind and read them. */
 class PostgresqlDocumentsTest {
@@ -58,6 +60,31 @@ class PostgresqlDocumentsTest {
             assertThat(finds(connection, "ns && ?", "{1,2}")).isTrue();
             assertThat(finds(connection, "ns[?] = 1", 1)).isTrue();
             assertThat(finds(connection, "? = ANY(ts)", "a b")).isTrue();
+        }
+    }
+
+    @Test
+    void aPgObjectIsItsText() throws SQLException {
+        PGobject json = new PGobject();
+        json.setType("jsonb");
+        try (Connection connection = filled("")) {
+            assertThat(finds(connection, "? IS NULL", json)).isTrue();
+            json.setValue("{\"a\": [1]}");
+            assertThat(finds(connection, "j = ?", json)).isTrue();
+        }
+    }
+
+    @Test
+    void resultsNameEnumsAndPaddedText() throws SQLException {
+        try (Connection connection = filled("");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TYPE mood AS ENUM ('ok')");
+            statement.execute("CREATE TABLE days (m mood, ms mood[], c CHAR(2))");
+            ResultSetMetaData columns =
+                    statement.executeQuery("SELECT * FROM days").getMetaData();
+            assertThat(columns.getColumnTypeName(1)).isEqualTo("mood");
+            assertThat(columns.getColumnTypeName(2)).isEqualTo("_mood");
+            assertThat(columns.getColumnType(3)).isEqualTo(Types.CHAR);
         }
     }
 

@@ -1,0 +1,47 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.expression.DocumentOrder;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.SqlType;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lets JSON values and arrays be sorted and compared in their {@link DocumentOrder}, where the dialect has it. */
+public record OrderedDocuments(ExpressionBinder expressions) {
+    boolean applies(Scalar value) {
+        Binding binding = expressions.binding();
+        return (binding.has(Meaning.JSON_VALUES) && expressions.types().of(value) == SqlType.JSON)
+                || (binding.has(Meaning.TYPED_ARRAYS) && expressions.isSqlArray(value));
+    }
+
+    /** What a value is sorted by. Other values stay unchanged. */
+    public Scalar key(Scalar value) {
+        return applies(value) ? key(value, value) : value;
+    }
+
+    private Scalar key(Scalar value, Scalar model) {
+        EnumOperands enums = expressions.types().enums();
+        return expressions.types().of(model) == SqlType.JSON
+                ? DocumentOrder.OF_JSON.of(value)
+                : DocumentOrder.OF_ARRAY.of(
+                        enums.ordered(value, enums.of(model)),
+                        DocumentOperands.name(expressions.documents().elementType(model)));
+    }
+
+    /** Numbers that compare with their first as the values do with theirs. */
+    List<Scalar> compared(List<Scalar> values) {
+        Scalar model = values.stream()
+                .filter(this::applies)
+                .max(Comparator.comparing(value -> expressions.types().enums().of(value) != null))
+                .orElseThrow();
+        Scalar first = key(values.get(0), model);
+        return Stream.concat(
+                        Stream.<Scalar>of(new Scalar.Constant(AttributeValue.of(0))),
+                        values.stream().skip(1).map(value -> DocumentOrder.COMPARE.of(key(value, model), first)))
+                .toList();
+    }
+}
