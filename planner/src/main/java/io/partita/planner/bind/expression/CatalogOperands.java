@@ -10,6 +10,7 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -74,8 +75,14 @@ public record CatalogOperands(ExpressionBinder expressions) {
                 && cast.operand() instanceof Expression.StringLiteral text) {
             return expressions.bind(text);
         }
-        Scalar bound = expressions.bind(written);
-        return formOf(bound) == null ? bound : expressions.dialect().text(bound);
+        return assigned(expressions.bind(written), SqlType.STRING);
+    }
+
+    /** Prepares a value for a place of some type. A place for text gets the name of an object, and not its OID. */
+    public Scalar assigned(Scalar value, SqlType target) {
+        return target == SqlType.STRING && formOf(value) != null
+                ? expressions.dialect().text(value)
+                : value;
     }
 
     /** Reads a literal or parameter as the name of an object if it is compared with one, as in {@code typinput = 'array_in'}. Returns null otherwise. */

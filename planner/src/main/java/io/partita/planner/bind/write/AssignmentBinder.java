@@ -197,7 +197,11 @@ final class AssignmentBinder {
         return new WritePlan.SetTo(
                 path,
                 new AssignedValueBinder(binder, path, column)
-                        .bind(written, binder.types().asTextOfJson(value, column.type())),
+                        .bind(
+                                written,
+                                binder.types()
+                                        .asTextOfJson(
+                                                binder.ofCatalog().assigned(value, column.type()), column.type())),
                 column,
                 form);
     }

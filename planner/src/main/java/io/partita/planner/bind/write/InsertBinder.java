@@ -253,7 +253,8 @@ public final class InsertBinder {
                 throw RowRules.takesNoValue(name, row.get(i).position());
             }
             AssignedValueBinder.tryLiteral(row.get(i), rules.of(name), binding);
-            Scalar value = values.bindValue(row.get(i));
+            Scalar value = values.ofCatalog()
+                    .assigned(values.bindValue(row.get(i)), rules.of(name).type());
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
