@@ -267,6 +267,19 @@ public final class NodeCommand extends EngineCommand {
                 && join.subList(0, Math.min(join.size(), 3)).contains(reached)) {
             throw wrongUsage("a node that founds the cluster keeps data: add storage to --roles");
         }
+        if (compilesQuickly()) {
+            CompilerDirectives.install();
+        }
+    }
+
+    private boolean compilesQuickly() {
+        try {
+            return CompilerDirectives.areWanted(
+                    System.getProperty(CompilerDirectives.PROPERTY),
+                    Runtime.getRuntime().availableProcessors());
+        } catch (IllegalArgumentException unknown) {
+            throw wrongUsage(unknown.getMessage());
+        }
     }
 
     private NodeIdentity identity() {
