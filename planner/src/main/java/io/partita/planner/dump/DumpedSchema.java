@@ -49,6 +49,7 @@ record DumpedSchema(
             before.addAll(dumped.creation());
             after.addAll(dumped.constraints(hasRows));
             dumped.omissions().ifPresent(warnings::add);
+            dumped.localTimes().ifPresent(warnings::add);
         }
         after.addAll(DumpedViews.creation(catalog, warnings::add));
         return new DumpedSchema(tables, before, after, sequences.positions(), warnings);

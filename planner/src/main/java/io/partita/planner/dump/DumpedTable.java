@@ -10,6 +10,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.type.Domain;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -81,6 +82,20 @@ final class DumpedTable {
                 .map(constraint -> "ALTER TABLE " + name + " ADD " + text.constraint(constraint)
                         + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""))
                 .toList();
+    }
+
+    /** A new table holds only instants in such columns, and a local time does not say in which zone it was meant. */
+    Optional<String> localTimes() {
+        return table.columns().stream()
+                .filter(column -> table.isSqlTable()
+                        && column.type() == SqlType.TIMESTAMPTZ
+                        && !table.holdsInstants(column.name()))
+                .map(column ->
+                        "ALTER COLUMN %1$s TYPE TIMESTAMPTZ USING %1$s".formatted(RuleText.ofName(column.name())))
+                .reduce((first, second) -> first + ", " + second)
+                .map(changes -> "\"" + table.name()
+                        + "\" is of release 0.3.0 and may have local times; after the load, run in the time zone of its writers: ALTER TABLE "
+                        + name + " " + changes);
     }
 
     /** Names what the table has, and what no statement sets. */

@@ -339,6 +339,24 @@ class ImportExportTest {
     }
 
     @Test
+    void takesTheDatabaseAsItsFirstArgument(@TempDir Path folder) throws IOException {
+        Path data = folder.resolve("data");
+        Path file = Files.writeString(folder.resolve("in.csv"), "total,id,count\n3,1,2\n");
+        CommandRun.of("sql", data, "-e", "CREATE TABLE sums (id INT PRIMARY KEY, count INT, total INT)");
+
+        assertThat(CommandRun.of("import", file, data, "--table", "sums").errors())
+                .contains("name the database first");
+        assertThat(CommandRun.of("import", data, file, "--url", data, "--table", "sums")
+                        .errors())
+                .contains("name the database once");
+        assertThat(CommandRun.of("import", data, "--table", "sums", file).code())
+                .isZero();
+        CommandRun.of("export", data, "--table", "sums", "-o", folder.resolve("out.csv"));
+
+        assertThat(folder.resolve("out.csv")).hasContent("id,count,total\n1,2,3\n");
+    }
+
+    @Test
     void keepsTheErrorInSightWhenOptionsAreMissing() {
         assertThat(run("import", "t.csv", "--table", "things")).isEqualTo(2);
         assertThat(errors.toString().lines())

@@ -30,17 +30,21 @@ import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.tck.fixtures.Eventually;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -67,6 +71,37 @@ final class CacheTest {
 
     private static @Nullable AttributeValue valueOf(GetResponse response) {
         return response.item() == null ? null : response.item().get("v");
+    }
+
+    @Test
+    void aCallThatFailsBecauseTheCacheClosesIsNotLogged() throws Exception {
+        Thread test = Thread.currentThread();
+        AtomicReference<Cache> cache = new AtomicReference<>();
+        cache.set(over(
+                new ForwardingStore(slow) {
+                    @Override
+                    public TableDescription describeKeys(String table) {
+                        if (Thread.currentThread().equals(test)) {
+                            return super.describeKeys(table);
+                        }
+                        cache.get().close();
+                        background.shutdown();
+                        throw new StoreException(ErrorCode.UNAVAILABLE, "the call was interrupted");
+                    }
+                },
+                CacheOptions.DEFAULT));
+        List<String> logged = new CopyOnWriteArrayList<>();
+        Logger logger = Logger.getLogger(OutsideChanges.class.getName());
+        logger.setFilter(line -> logged.add(line.getMessage()));
+        try {
+            cache.get().store().get(get("a", 1));
+            time.addAndGet(TimeUnit.SECONDS.toNanos(3));
+
+            assertThat(background.awaitTermination(100, TimeUnit.SECONDS)).isTrue();
+            assertThat(logged).noneMatch(line -> line.contains("the call was interrupted"));
+        } finally {
+            logger.setFilter(null);
+        }
     }
 
     @Test
