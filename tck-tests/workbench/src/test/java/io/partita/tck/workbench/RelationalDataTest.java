@@ -113,6 +113,7 @@ final class RelationalDataTest {
         assertThat(page.focus()).isEqualTo("Value of name");
         page.click("Save")
                 .shows("23502")
+                .lacks("line 1")
                 .type("Value of name", MARKUP)
                 .type("Value of tags", "[a]")
                 .click("Save")

@@ -41,11 +41,19 @@ export async function reread(table, item, session) {
   return (await run(`SELECT /*+ CONSISTENT */ ${selection(table)} WHERE ${condition}`, { session, parameters })).rows.map(itemOf).at(0);
 }
 
+/** A position in the statement would mean nothing to the user, who never sees it. @param {string} sql @param {import("../common/api.js").Options} options */
+function write(sql, options) {
+  return run(sql, options).catch((failure) => {
+    failure.message = failure.message.replace(/^line \d+, column \d+: /, "");
+    throw failure;
+  });
+}
+
 /** A column that the item lacks gets its default. @param {Table} table @param {Item} item @param {string} [session] */
 export function insert(table, item, session) {
   const operands = Object.entries(item).map(([name, value]) => operand(table, name, value));
   const values = `(${Object.keys(item).map(quotedName).join(", ")}) VALUES (${operands.map(({ sql }) => sql).join(", ")})`;
-  return run(`INSERT INTO ${quotedName(table.name)} ${operands.length ? values : "DEFAULT VALUES"}`, {
+  return write(`INSERT INTO ${quotedName(table.name)} ${operands.length ? values : "DEFAULT VALUES"}`, {
     session,
     parameters: operands.map(({ value }) => value),
   });
@@ -70,7 +78,7 @@ async function writeUnlessChanged(table, items, sql, { session, parameters = [] 
     }
     for (const item of items) {
       const address = addressOf(table, item);
-      const { count } = await run(`${sql} WHERE ${address.condition}`, { ...own, parameters: [...parameters, ...address.parameters] });
+      const { count } = await write(`${sql} WHERE ${address.condition}`, { ...own, parameters: [...parameters, ...address.parameters] });
       // The cascade of an earlier item may have deleted a later one.
       if (count > 1 || (count === 0 && item === items[0])) {
         throw new Error(`This would change ${counted(count, "row")} instead of one. Nothing was saved; use SQL.`);
