@@ -9,6 +9,7 @@ import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.read.Workers;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
@@ -53,6 +54,11 @@ final class WarmUp {
         Workers here = new Workers(Runnable::run, 1, pause -> {});
         try (QueryEngine engine = new QueryEngine(new EmptyStore(table()), InstantSource.system(), here)) {
             STATEMENTS.forEach(statement -> execute(engine, statement));
+        } catch (QueryException failure) {
+            // Hosts such as Maven's exec:java interrupt the threads that a program leaves, and fail if one of them throws.
+            if (!Thread.currentThread().isInterrupted()) {
+                throw failure;
+            }
         }
     }
 

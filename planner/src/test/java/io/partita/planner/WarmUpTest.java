@@ -1,5 +1,6 @@
 package io.partita.planner;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import org.junit.jupiter.api.Test;
@@ -9,5 +10,15 @@ class WarmUpTest {
     @Test
     void executesAllOfItsStatements() {
         assertThatCode(WarmUp::run).doesNotThrowAnyException();
+    }
+
+    @Test
+    void endsQuietlyWhenItIsInterrupted() {
+        Thread.currentThread().interrupt();
+        try {
+            assertThatCode(WarmUp::run).doesNotThrowAnyException();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
     }
 }
