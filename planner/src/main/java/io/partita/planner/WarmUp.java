@@ -55,7 +55,8 @@ final class WarmUp {
         try (QueryEngine engine = new QueryEngine(new EmptyStore(table()), InstantSource.system(), here)) {
             STATEMENTS.forEach(statement -> execute(engine, statement));
         } catch (QueryException failure) {
-            // Hosts such as Maven's exec:java interrupt the threads that a program leaves, and fail if one of them throws.
+            // Hosts such as Maven's exec:java interrupt the threads that a program leaves, and fail if one of them
+            // throws.
             if (!Thread.currentThread().isInterrupted()) {
                 throw failure;
             }
