@@ -28,6 +28,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ClockReading;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.CapacityPlan;
@@ -300,7 +301,7 @@ final class TableDraft {
     private static boolean varies(Scalar scalar, boolean withTime) {
         return (withTime && scalar instanceof Scalar.Now)
                 || (scalar instanceof Scalar.Call call
-                        && (!call.function().isDeterministic()
+                        && ((!call.function().isDeterministic() && !(call.function() instanceof ClockReading))
                                 || call.operands().stream().anyMatch(operand -> varies(operand, withTime))));
     }
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
@@ -122,6 +123,10 @@ public final class CommonType {
         List<Scalar> results = places.stream().map(operands::get).toList();
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
+        OrderedDocuments ordered = documents.expressions().orderedDocuments();
+        if (isExtreme && operands.stream().anyMatch(ordered::applies)) {
+            return ordered.extreme(DocumentOrder.valueOf(function.symbol()), operands);
+        }
         Scalar ofEnum = isExtreme ? types.enums().extreme(function, operands) : null;
         if (ofEnum != null) {
             return ofEnum;

@@ -2,7 +2,9 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.DocumentOrder;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
@@ -34,14 +36,36 @@ public record OrderedDocuments(ExpressionBinder expressions) {
 
     /** Numbers that compare with their first as the values do with theirs. */
     List<Scalar> compared(List<Scalar> values) {
-        Scalar model = values.stream()
-                .filter(this::applies)
-                .max(Comparator.comparing(value -> expressions.types().enums().of(value) != null))
-                .orElseThrow();
+        Scalar model = model(values);
         Scalar first = key(values.get(0), model);
         return Stream.concat(
                         Stream.<Scalar>of(new Scalar.Constant(AttributeValue.of(0))),
                         values.stream().skip(1).map(value -> DocumentOrder.COMPARE.of(key(value, model), first)))
                 .toList();
+    }
+
+    /** GREATEST or LEAST. */
+    Scalar extreme(DocumentOrder function, List<Scalar> values) {
+        Scalar model = model(values);
+        List<Scalar> keys = values.stream()
+                .map(value -> key(applies(value) ? value : read(value, model), model))
+                .toList();
+        return expressions
+                .comparison()
+                .aggregated(AggregateFunction.MAX, List.of(key(model)), new Scalar.Call(function, keys));
+    }
+
+    private Scalar read(Scalar text, Scalar model) {
+        return expressions.types().of(model) == SqlType.JSON
+                ? JsonCoercion.JSONB.of(text)
+                : expressions.documents().besideArrays(text, List.of(model));
+    }
+
+    /** The value whose type the others take. An array of an enum goes first. */
+    private Scalar model(List<Scalar> values) {
+        return values.stream()
+                .filter(this::applies)
+                .max(Comparator.comparing(value -> expressions.types().enums().of(value) != null))
+                .orElseThrow();
     }
 }

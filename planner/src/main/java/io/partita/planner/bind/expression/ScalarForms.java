@@ -95,7 +95,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
         } else if (function == ScalarFunctions.CAST && ScalarTypes.castTarget(call) == SqlType.LIST) {
             return operand.apply(0);
         } else if (function instanceof SourceName
-                || function == DocumentOrder.VALUE
+                || (function instanceof DocumentOrder && function != DocumentOrder.COMPARE)
                 || function == DialectFunction.IN_RANGE
                 || function instanceof DomainCheck
                 || function == Coercion.NUMBER) {
@@ -177,7 +177,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             ValueForm term = of(operands.get(0));
             return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());
         }
-        return PICKING.contains(function) ? of(DocumentOrder.unordered(operands.get(0))) : ValueForm.NONE;
+        return PICKING.contains(function) ? of(operands.get(0)) : ValueForm.NONE;
     }
 
     /** The constant at a place among the operands, or 0. */

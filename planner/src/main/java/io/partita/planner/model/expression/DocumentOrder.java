@@ -9,6 +9,7 @@ import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's order of JSON values and of arrays. A sort key is a list whose {@link ValueOrder} is that order, and which ends with its value. */
@@ -19,6 +20,9 @@ public enum DocumentOrder implements ScalarFunction {
     OF_ARRAY,
     /** The value of a sort key. */
     VALUE,
+    /** The greatest of some sort keys. NULL does not count. */
+    GREATEST,
+    LEAST,
     /** The sign of the comparison of two sort keys. */
     COMPARE;
 
@@ -48,19 +52,26 @@ public enum DocumentOrder implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this != COMPARE;
+        return this == OF_JSON || this == OF_ARRAY || this == VALUE;
     }
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         AttributeValue value = operands.get(0).evaluate(row, arguments);
-        if (!Truth.isKnown(value)) {
+        if (!Truth.isKnown(value) && this != GREATEST && this != LEAST) {
             return value;
         }
         return switch (this) {
             case OF_JSON -> pair(whole(value), value);
             case OF_ARRAY -> pair(array(value, SqlType.valueOf(Conversions.name(operands.get(1))), arguments), value);
             case VALUE -> ((ListValue) value).elements().get(1);
+            case GREATEST, LEAST ->
+                Stream.concat(
+                                Stream.ofNullable(value),
+                                operands.stream().skip(1).map(key -> key.evaluate(row, arguments)))
+                        .filter(Truth::isKnown)
+                        .max(this == GREATEST ? ValueOrder.ASCENDING : ValueOrder.ASCENDING.reversed())
+                        .orElse(Truth.UNKNOWN);
             case COMPARE ->
                 operands.get(1).evaluate(row, arguments) instanceof ListValue other
                         ? AttributeValue.of(Integer.signum(ValueOrder.ASCENDING.compare(

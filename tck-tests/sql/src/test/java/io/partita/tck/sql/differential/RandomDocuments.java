@@ -60,6 +60,7 @@ record RandomDocuments(Choices choices) {
                     "$j - $t",
                     "$j - $ts",
                     "$j #- $path",
+                    "LEAST($j, $document)",
                     "jsonb_set($j, $path, $j)",
                     "jsonb_insert(jsonb_build_array($j), $path, $document)",
                     "jsonb_strip_nulls($j)",
@@ -75,6 +76,7 @@ record RandomDocuments(Choices choices) {
             List.of(
                     "$ns || $ns",
                     "$ns || $n",
+                    "GREATEST($ns, '{1}', $ns)",
                     "array_append($ns, $n)",
                     "array_remove($ns, $n)",
                     "array_positions($ts, $t)",
@@ -94,7 +96,7 @@ record RandomDocuments(Choices choices) {
             "m",
             List.of("($ms)[$n]", "GREATEST($m, $m)", "COALESCE($m, 'calm')"),
             "ms",
-            List.of("array_append($ms, $m)", "$ms || $ms", "ARRAY[$m, $m]"),
+            List.of("array_append($ms, $m)", "$ms || $ms", "LEAST($ms, $ms)", "ARRAY[$m, $m]"),
             "n",
             List.of(
                     "($ns)[1]",
