@@ -45,8 +45,21 @@ public final class LinearizabilityCheck<S> {
         this.most = most;
     }
 
+    /** Many unknown outcomes allow too many orders. Mostly few of them have happened, so a search that gives up is repeated for such orders alone. */
     public Verdict verdict() {
-        int left = (int) operations.stream().filter(Operation::isAnswered).count();
+        Verdict verdict = search(Integer.MAX_VALUE);
+        Verdict ofFew = Verdict.NOT_LINEARIZABLE;
+        for (int few = 0; verdict == Verdict.UNDECIDED && ofFew == Verdict.NOT_LINEARIZABLE; few++) {
+            ofFew = search(few);
+        }
+        return ofFew == Verdict.LINEARIZABLE ? ofFew : verdict;
+    }
+
+    /** @param mostUnanswered how many operations without an answer an order may have */
+    private Verdict search(int mostUnanswered) {
+        seen.clear();
+        int answered = (int) operations.stream().filter(Operation::isAnswered).count();
+        int left = answered;
         Moments<S> moments = new Moments<>(operations);
         Deque<Choice<S>> choices = new ArrayDeque<>();
         BitSet done = new BitSet(operations.size());
@@ -55,7 +68,9 @@ public final class LinearizabilityCheck<S> {
         // What was never answered need not have been done.
         while (left > 0) {
             if (moment != null && moment.isCall()) {
-                S after = after(moment, state, done);
+                boolean isAllowed =
+                        moment.operation().isAnswered() || choices.size() - (answered - left) < mostUnanswered;
+                S after = isAllowed ? after(moment, state, done) : null;
                 if (after == null) {
                     moment = moment.next();
                     continue;

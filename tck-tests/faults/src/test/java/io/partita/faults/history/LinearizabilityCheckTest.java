@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -124,6 +125,13 @@ final class LinearizabilityCheckTest {
         }
         operations.add(read(99, 31, 32));
         assertThat(new LinearizabilityCheck<>(0, operations, 10_000).verdict()).isEqualTo(Verdict.UNDECIDED);
+    }
+
+    @Test
+    void findsAnOrderInWhichFewOfManyUnknownWritesHaveHappened() {
+        List<Operation<Integer>> operations = new ArrayList<>(List.of(read(0, 31, 32), read(7, 33, 34)));
+        IntStream.rangeClosed(1, 30).forEach(i -> operations.add(write(i, i, NEVER)));
+        assertThat(new LinearizabilityCheck<>(0, operations, 10_000).verdict()).isEqualTo(Verdict.LINEARIZABLE);
     }
 
     @Test
