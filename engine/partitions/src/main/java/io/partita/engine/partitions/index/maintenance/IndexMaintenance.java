@@ -226,6 +226,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         Table table = source.replica().catalog().table(id);
         // The records of a dropped index have to be removed too, or the next leader would replay them into a new index.
         boolean removesRecords = table != null && table.globalIndexes().isEmpty();
+        boolean isCaughtUp = true;
         for (Partition partition : source.partitions(id)) {
             long target = source.changes().last(partition.id());
             PartitionMaintenance maintenance = maintenance(partition.id());
@@ -241,8 +242,11 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
             if (turn == Turn.FAILED) {
                 return false;
             }
+            // The right half of a split is idle too while this replica still has records of the left half that the
+            // leader has removed.
+            isCaughtUp &= maintenance.hasTakenIn(target);
         }
-        return true;
+        return isCaughtUp;
     }
 
     @Override
