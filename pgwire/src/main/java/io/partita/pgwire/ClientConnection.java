@@ -67,7 +67,7 @@ final class ClientConnection implements WatchedSession {
     private void serve(Startup.Login login, Runnable signedIn) throws SQLException {
         Sessions sessions = options.entrance().sessions();
         try {
-            Entrance.SignedIn client = options.entrance().signIn(socket, login.user(), this);
+            Entrance.SignedIn client = options.entrance().signIn(socket, login.user(), this, signedIn);
             try (DirectConnection connection = client.connection();
                     QueryLoop queries = new QueryLoop(
                             socket,
@@ -76,7 +76,7 @@ final class ClientConnection implements WatchedSession {
                                     connection,
                                     options.costs(),
                                     asked -> sessions.granted(asked).withUser(client.user())))) {
-                signedIn.run();
+
                 isKeyValid = client.isValid();
                 loop = queries;
                 socket.allowLongMessages();

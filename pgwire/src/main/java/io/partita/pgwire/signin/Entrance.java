@@ -18,8 +18,13 @@ public interface Entrance {
     /** The sessions among which its clients count. */
     Sessions sessions();
 
-    /** Authenticates a client, and admits its session. Also after a failure, the caller lets the session {@linkplain Sessions#leave leave}. */
-    SignedIn signIn(ClientSocket socket, String user, WatchedSession session) throws SQLException;
+    /**
+     * Authenticates a client, and admits its session. Also after a failure, the caller lets the session {@linkplain Sessions#leave leave}.
+     *
+     * @param authenticated runs as soon as the client is known, so that opening the database does not count as its time
+     */
+    SignedIn signIn(ClientSocket socket, String user, WatchedSession session, Runnable authenticated)
+            throws SQLException;
 
     /**
      * An authenticated client.

@@ -83,9 +83,11 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
     }
 
     @Override
-    public SignedIn signIn(ClientSocket socket, String user, WatchedSession session) throws SQLException {
-        DirectConnection connection =
-                asksForKeys ? connect(user, Passwords.ask(socket)) : DirectConnection.to(url, properties);
+    public SignedIn signIn(ClientSocket socket, String user, WatchedSession session, Runnable authenticated)
+            throws SQLException {
+        DirectConnection withKey = asksForKeys ? connect(user, Passwords.ask(socket)) : null;
+        authenticated.run();
+        DirectConnection connection = withKey == null ? DirectConnection.to(url, properties) : withKey;
         if (!sessions.admit(session)) {
             connection.close();
             throw Entrance.full();

@@ -47,13 +47,15 @@ public final class ServerEntrance implements Entrance {
     }
 
     @Override
-    public SignedIn signIn(ClientSocket socket, String name, WatchedSession session) throws SQLException {
+    public SignedIn signIn(ClientSocket socket, String name, WatchedSession session, Runnable authenticated)
+            throws SQLException {
         SessionHost.KeyHolder holder = host.find(name, socket.peer());
         Secret password = holder == null ? null : holder.password();
         boolean isProved = (holder != null && password == null) || scram.verify(socket, name, password);
         if (!isProved || holder == null || !holder.user().isValid()) {
             throw Passwords.wrong();
         }
+        authenticated.run();
         SessionService.User user = holder.user();
         UserWorkspace workspace = sessions().admit(session, user, settings.text(ConnectionProperty.TABLE_PREFIX));
         if (workspace == null) {
