@@ -101,6 +101,26 @@ class CostRulesTest {
     }
 
     @Test
+    void theSamplesOfTheCatalogAreChargedAndRationed() throws Exception {
+        String columns = "SELECT COUNT(*) FROM information_schema.columns WHERE table_name = 'notes'";
+        try (Connection connection = connect(ports.listen(ports.own(Map.of())), "")) {
+            run(
+                    connection,
+                    "CREATE TABLE notes (id NUMBER PARTITION KEY)",
+                    "INSERT INTO notes (id, body) SELECT i, REPEAT('x', 800) FROM generate_series(1, 900) i");
+        }
+        // One sample costs about 90 read units.
+        try (Connection poor = connect(listen(ports.own(Map.of()), false, 25), "");
+                Connection rich = connect(listen(ports.own(Map.of()), false, 2_000), "")) {
+            assertThat(run(poor, columns, SCAN)).isEqualTo("2 !53400");
+            for (int refresh = 0; refresh < 40; refresh++) {
+                assertThat(run(rich, columns)).isEqualTo("2");
+            }
+            assertThat(run(rich, SCAN)).isEqualTo("30");
+        }
+    }
+
+    @Test
     void aReadOnlyPortStaysSo() throws Exception {
         try (Connection connection = connect(listen(ports.own(Map.of("readOnly", "true")), false, 0), "")) {
             assertThat(run(

@@ -68,7 +68,7 @@ final class Activity {
         }
 
         void charge() {
-            double units = execution.tally().consumed().readUnits();
+            double units = execution.tally().consumed().readUnits() + execution.sampledUnits();
             settings.costs().charge(units - charged);
             charged = units;
         }

@@ -12,6 +12,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.SqlType;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -299,6 +300,14 @@ public final class TableSamples {
                 .toList();
     }
 
+    /** As {@link #describe}, until the table has used up its allowance of early reads. Then it is as {@link #listSparingly} has it. */
+    public SqlTable describeSparingly(SqlTable table) {
+        long items = Math.min(LISTING_ITEMS, table.description().size().items());
+        return slot(table).mayReadEarly(REQUEST_ITEMS + items, clock.millis())
+                ? describe(table)
+                : listSparingly(List.of(table)).get(0);
+    }
+
     private static Listed listed(SqlTable table, Sample sample) {
         return new Listed(
                 TableColumns.withSampled(table, sample.types()),
@@ -372,6 +381,7 @@ public final class TableSamples {
         try {
             for (int segment = 0; segment < segments; segment++) {
                 Page page = store.scan(new ScanRequest(table.name(), null, segment, segments, options));
+                Execution.addSample(page.consumed());
                 items.addAll(page.items());
                 extent = page.lastKey() == null ? extent : Extent.PARTIAL;
             }

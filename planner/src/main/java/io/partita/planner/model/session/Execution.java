@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class Execution extends CallLimit {
     private final CallLimit outer = CallLimit.current();
     private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
     private final AtomicLong heldBytes = new AtomicLong();
+    private final DoubleAdder sampledUnits = new DoubleAdder();
     private final AtomicLong pinnedBytes = new AtomicLong();
     private final AtomicLong spilledBytes = new AtomicLong();
 
@@ -236,6 +238,20 @@ public final class Execution extends CallLimit {
     /** Adds what the statement has cost in a server. */
     public void add(Tally more) {
         tally.accumulateAndGet(more, Tally::plus);
+    }
+
+    /** Notes the cost of a sample in the execution of this thread, if there is one. Other statements share the sample, so it is no part of the tally. */
+    public static void addSample(Consumed consumed) {
+        for (Execution execution = current() instanceof Execution own ? own : null;
+                execution != null;
+                execution = execution.parent) {
+            execution.sampledUnits.add(consumed.readUnits());
+        }
+    }
+
+    /** The read units of the samples that this execution has caused. */
+    public double sampledUnits() {
+        return sampledUnits.sum();
     }
 
     public Tally tally() {

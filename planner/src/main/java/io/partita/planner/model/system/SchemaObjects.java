@@ -163,9 +163,15 @@ final class SchemaObjects {
                 .flatMap(relation -> relation instanceof PgTable own ? Stream.of(own.table()) : Stream.empty())
                 .filter(table -> !isOfPostgresql() || !table.isSqlTable())
                 .toList();
-        Stream<SqlTable> described = isOfPostgresql() && wanted.size() > 1
-                ? catalog.samples().listSparingly(open).stream()
-                : open.stream().flatMap(table -> allowed(() -> catalog.samples().describe(table)).stream());
+        Stream<SqlTable> described;
+        if (!isOfPostgresql()) {
+            described = open.stream()
+                    .flatMap(table -> allowed(() -> catalog.samples().describe(table)).stream());
+        } else if (wanted.size() > 1) {
+            described = catalog.samples().listSparingly(open).stream();
+        } else {
+            described = open.stream().map(table -> catalog.samples().describeSparingly(table));
+        }
         Map<String, List<Column>> sampled = described.collect(Collectors.toMap(SqlTable::name, SqlTable::columns));
         return wanted.stream()
                 .flatMap(relation -> PgAttribute.of(
