@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.index.maintenance;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.partita.engine.api.contract.Samples;
@@ -27,6 +28,7 @@ import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 final class IndexMaintenanceTest {
@@ -54,6 +56,35 @@ final class IndexMaintenanceTest {
 
         LocalReplicaSet set = new LocalReplicaSet(
                 new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> replica, IndexBacklog.IGNORED);
+        withMaintenance(
+                set,
+                maintenance ->
+                        assertTimeoutPreemptively(Duration.ofMinutes(1), () -> maintenance.beforeRead(table.id())));
+    }
+
+    /** A former leader sends its steps to the new one, and applies them only later. */
+    @Test
+    void theRightHalfOfASplitHasNotCaughtUpWhileItIsHeldBack() {
+        Replica leader = Replica.open(OrderedStores.inMemory(), 0);
+        SingleReplicaGroup log = new SingleReplicaGroup(leader, GroupLimits.DEFAULT);
+        Consumer<Command> onBoth = command -> {
+            apply(command);
+            log.apply(command);
+        };
+        onBoth.accept(new CatalogCommand.CreateTable(DEFINITION, Instant.EPOCH, 1, Placement.EMBEDDED));
+        Table table = Objects.requireNonNull(replica.catalog().table("table"));
+        byte[] key = Objects.requireNonNull(table.items().keyOf(Samples.item("pk", "a")));
+        onBoth.accept(new ItemCommand.PutItem(key, Samples.item("pk", "a", "g", "before"), null, false));
+        onBoth.accept(new CatalogCommand.SplitPartition(
+                table.id(), table.partitions().owner(key).id(), table.items().positionOf(key), table.version()));
+        onBoth.accept(new ItemCommand.PutItem(key, Samples.item("pk", "a", "g", "after"), null, false));
+
+        LocalReplicaSet set = new LocalReplicaSet(log, () -> leader, IndexBacklog.IGNORED);
+        withMaintenance(
+                set, maintenance -> assertThat(maintenance.catchUp(table.id())).isFalse());
+    }
+
+    private void withMaintenance(LocalReplicaSet set, Consumer<IndexMaintenance> use) {
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
         try (IndexMaintenance maintenance = new IndexMaintenance(
                 new IndexSource(0, () -> replica, id -> set),
@@ -61,7 +92,7 @@ final class IndexMaintenanceTest {
                 executor,
                 new IndexMaintenance.Bounds(Duration.ofHours(1), 1, Duration.ofHours(1)),
                 new IndexMaintenance.Waits(() -> 0, ReentrantLock::new))) {
-            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> maintenance.beforeRead(table.id()));
+            use.accept(maintenance);
         } finally {
             executor.shutdownNow();
         }
