@@ -246,6 +246,12 @@
                   <artifact>org.apache.commons:commons-math3</artifact>
                   <excludes>
                     <exclude>assets/**</exclude>
+                    <!-- Calcite uses only fractions and factorials, which need none of these. -->
+                    <exclude>org/apache/commons/math3/geometry/**</exclude>
+                    <exclude>org/apache/commons/math3/linear/**</exclude>
+                    <exclude>org/apache/commons/math3/ode/**</exclude>
+                    <exclude>org/apache/commons/math3/optim*/**</exclude>
+                    <exclude>org/apache/commons/math3/stat/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
