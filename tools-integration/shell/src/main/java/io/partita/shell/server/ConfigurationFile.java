@@ -78,7 +78,7 @@ final class ConfigurationFile implements IDefaultValueProvider {
         String name = line.substring(0, sign).strip();
         String value = line.substring(sign + 1).strip();
         if (!known.contains(name)) {
-            return "there is no setting '" + name + "'" + Spelling.hint(name, known);
+            return "there is no setting '" + name + "'" + Spelling.hint(name.replaceFirst("^-+", ""), known);
         } else if (value.isEmpty()) {
             return "the setting '" + name + "' has no value";
         }
