@@ -147,9 +147,16 @@ final class ForeignSpellings {
         boolean isOfColumn = tokens.type(dot + 2) == PartitaLexer.DOT || tokens.type(dot + 2) == PartitaLexer.DOT_STAR;
         boolean isSchema = ((isCertain || isCall) && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog")))
                 || ((isCall || isOfColumn) && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
-        if (isSchema && tokens.type(dot - 2) != PartitaLexer.DOT) {
+        boolean isTable = !isOfColumn && beginsTableAndColumn(dot - 1);
+        if (isSchema && !isTable && tokens.type(dot - 2) != PartitaLexer.DOT) {
             dropped.set(dot - 1, dot + 1);
         }
+    }
+
+    /** After COMMENT ON COLUMN and OWNED BY, the first of two names is a table. */
+    private boolean beginsTableAndColumn(int at) {
+        return (tokens.type(0) == PartitaLexer.COMMENT_WORD && tokens.type(at - 1) == PartitaLexer.COLUMN)
+                || (tokens.type(1) == PartitaLexer.SEQUENCE && tokens.type(at - 1) == PartitaLexer.BY);
     }
 
     /** In a query, {@code array[0]} and {@code array['a']} may be paths. Only the binder knows whether there is such a column. */

@@ -59,6 +59,10 @@ public record DatabaseDump<E extends Exception>(
                     "another client has changed a definition during the dump; run the dump again");
         }
         writeStatements(hasRows ? afterwards.positions() : List.of());
+        if (hasRows && !schema.afterRows().isEmpty()) {
+            script.write(
+                    "\n-- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.\n");
+        }
         writeStatements(schema.afterRows());
         script.write("\n-- End of the dump.\n");
         script.flush();

@@ -3,11 +3,10 @@ package io.partita.planner.dump;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.StatementParser;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.write.Base64Item;
 import io.partita.planner.bind.write.StoredInsert;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import java.io.IOException;
 import java.io.Writer;
@@ -66,27 +65,25 @@ final class DumpedRows {
         undeclared.keySet().removeAll(columns);
         undeclared.keySet().removeAll(table.rules().declarations().generated().keySet());
         // An open statement of items takes any row, so that a table of mixed rows does not need a statement for each.
-        if (table.isSqlTable() && undeclared.isEmpty() && !items.equals(open)) {
-            write(
-                    tuples,
-                    columns.stream()
-                            .map(column -> StoredLiteral.of(item.get(column)))
-                            .collect(Collectors.joining(", ", "(", ")")));
+        boolean isTuple = table.isSqlTable() && undeclared.isEmpty() && !items.equals(open);
+        Map<String, AttributeValue> ordered = new LinkedHashMap<>();
+        columns.stream().filter(item::containsKey).forEach(column -> ordered.put(column, item.get(column)));
+        ordered.putAll(undeclared);
+        Form form = isTuple ? tuples : items;
+        String row = isTuple
+                ? columns.stream()
+                        .map(column -> StoredLiteral.of(item.get(column)))
+                        .collect(Collectors.joining(", ", "(", ")"))
+                : StoredLiteral.map(ordered);
+        if (form.begin().length() + row.length() + form.end().length() < StatementParser.MAX_LENGTH) {
+            write(form, row);
         } else {
-            Map<String, AttributeValue> ordered = new LinkedHashMap<>();
-            columns.stream().filter(item::containsKey).forEach(column -> ordered.put(column, item.get(column)));
-            ordered.putAll(undeclared);
-            write(items, StoredLiteral.map(ordered));
+            write(items, StoredLiteral.text(Base64Item.encode(ordered)));
         }
     }
 
     private void write(Form form, String row) throws IOException {
-        if (form.begin().length() + row.length() + form.end().length() > StatementParser.MAX_LENGTH) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE,
-                    "a row of \"" + table.name() + "\" takes more than the " + StatementParser.MAX_LENGTH
-                            + " characters of a statement; copy this database with partita backup or partita export");
-        } else if (!form.equals(open) || rows == STATEMENT_ROWS || characters + row.length() > STATEMENT_CHARACTERS) {
+        if (!form.equals(open) || rows == STATEMENT_ROWS || characters + row.length() > STATEMENT_CHARACTERS) {
             end();
         }
         script.append(open == null ? "\n" + form.begin() : ",\n").append(row);

@@ -42,16 +42,26 @@ record DumpedSchema(
         DumpedSequences sequences = new DumpedSequences(catalog.sequences().all(), tables);
         List<String> before = new ArrayList<>(types(catalog, tables));
         List<String> after = new ArrayList<>();
+        List<String> constraints = new ArrayList<>();
+        List<String> replicas = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
         before.addAll(sequences.creation());
         for (SqlTable table : tables) {
             DumpedTable dumped = new DumpedTable(table, catalog, sequences);
             before.addAll(dumped.creation());
-            after.addAll(dumped.constraints(hasRows));
-            dumped.omissions().ifPresent(warnings::add);
+            after.addAll(dumped.uniques());
+            constraints.addAll(dumped.constraints(hasRows));
+            replicas.addAll(dumped.replicas());
+            dumped.omissions(catalog.attachments(table.name())).ifPresent(warnings::add);
             dumped.localTimes().ifPresent(warnings::add);
         }
+        after.addAll(constraints);
         after.addAll(DumpedViews.creation(catalog, warnings::add));
+        after.addAll(replicas);
+        if (!replicas.isEmpty()) {
+            warnings.add(
+                    "the dump ends with ADD REPLICA, which creates tables in other regions; remove those statements to load it into one region only");
+        }
         return new DumpedSchema(tables, before, after, sequences.positions(), warnings);
     }
 

@@ -1,7 +1,6 @@
 package io.partita.planner.dump;
 
 import io.partita.engine.api.table.ColumnDefinition;
-import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -72,6 +71,17 @@ final class DumpedTable {
         }
     }
 
+    /** These come after all rows, so that duplicates from an SDK keep no row from loading. */
+    List<String> uniques() {
+        return text.lateUniques();
+    }
+
+    List<String> replicas() {
+        return table.definition().settings().replication().others().keySet().stream()
+                .map(region -> "ALTER TABLE " + name + " ADD REPLICA " + StoredLiteral.text(region))
+                .toList();
+    }
+
     /**
      * Checks and foreign keys come after all rows, so that tables may refer to each other. They do not validate the rows, because the
      * source may have rows that are older than a constraint, or that an SDK has written.
@@ -99,7 +109,7 @@ final class DumpedTable {
     }
 
     /** Names what the table has, and what no statement sets. */
-    Optional<String> omissions() {
+    Optional<String> omissions(List<String> attachments) {
         TableDefinition definition = table.definition();
         List<String> lost = new ArrayList<>();
         if (!TableSchema.otherTags(definition.tags()).isEmpty()) {
@@ -108,12 +118,13 @@ final class DumpedTable {
         if (definition.settings().deletionProtected()) {
             lost.add("deletion protection");
         }
-        if (!definition.settings().replication().equals(Replication.NONE)) {
-            lost.add("replicas");
+        if (definition.settings().infrequentAccess()) {
+            lost.add("the class STANDARD_INFREQUENT_ACCESS");
         }
+        lost.addAll(attachments);
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of("the dump lacks the " + String.join(" and ", lost) + " of \"" + table.name()
-                        + "\"; restore these settings after the load");
+                : Optional.of("\"" + table.name() + "\" has settings that SQL cannot express: "
+                        + String.join(", ", lost) + "; set them with an SDK after the load");
     }
 }

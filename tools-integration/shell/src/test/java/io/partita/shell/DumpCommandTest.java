@@ -4,9 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.server.PartitaServer;
+import io.partita.engine.server.ServerOptions;
+import io.partita.engine.server.protocol.Authentication;
 import io.partita.jdbc.PartitaConnection;
 import java.io.IOException;
 import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -17,6 +27,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.ExitCode;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
+import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
+import software.amazon.awssdk.services.dynamodb.model.Tag;
 
 /** A dump loads into an empty database, which then behaves as its source does. */
 class DumpCommandTest {
@@ -97,7 +113,10 @@ class DumpCommandTest {
                 Map.of(characters.substring(0, 200), 1),
                 new byte[400_000],
                 "'".repeat(400_000),
-                Collections.nCopies(100_000, 1));
+                Collections.nCopies(100_000, 1),
+                Collections.nCopies(200_000, false),
+                Collections.nCopies(136_000, new BigDecimal("99E+36")),
+                List.of("\1".repeat(400_000), Map.of("set", Set.of("a"))));
         try (PreparedStatement insert = toSource.prepareStatement("INSERT INTO things VALUE ?")) {
             for (int id = 0; id < values.size(); id++) {
                 insert.setObject(1, Map.of("id", id, "v", values.get(id)));
@@ -110,6 +129,88 @@ class DumpCommandTest {
         String query = "SELECT id, v FROM things ORDER BY id";
         assertThat(run("sql", copy, "--format=json", "-e", query).output())
                 .isEqualTo(run("sql", source, "--format=json", "-e", query).output());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"public\".\"public\"", "public.public", "public.public.public"})
+    void aTableMayBeNamedLikeTheSchema(String column) throws IOException {
+        run(
+                "sql",
+                source,
+                "-e",
+                "CREATE TABLE public (public INT PRIMARY KEY); COMMENT ON COLUMN " + column
+                        + " IS 'open'; CREATE SEQUENCE s OWNED BY public.public.public");
+
+        assertThat(reload("")).contains("IS 'open'", "OWNED BY");
+    }
+
+    @Test
+    void everyKindOfUniqueConstraintReturns() throws IOException {
+        run("sql", source, "-e", """
+                CREATE TABLE seats (id INT PRIMARY KEY, a INT, b TEXT, at TIMESTAMP UNIQUE, touched TIMESTAMP ON UPDATE CURRENT_TIMESTAMP,
+                    CONSTRAINT "a and b" UNIQUE NULLS NOT DISTINCT (a, b), UNIQUE (id, a), UNIQUE (b) NOT ENFORCED) WITH (read_units = 5, write_units = 5);
+                ALTER TABLE seats ALTER INDEX a_and_b SET (ordered = false, read_units = 9);
+                CREATE UNIQUE INDEX folded ON seats (LOWER(b));
+                CREATE TABLE guests (a INT, b TEXT, n INT UNIQUE, FOREIGN KEY (a, b) REFERENCES seats (a, b)) WITH (primary_key = 'none');
+                CREATE TABLE notes (id STRING PARTITION KEY, title STRING UNIQUE);
+                INSERT INTO seats (id, a, b, at) VALUES (1, 1, 'x', '2026-01-01 10:00'), (2, NULL, '', NULL);
+                INSERT INTO guests VALUES (1, 'x', 1);
+                INSERT INTO notes VALUE {'id': 'a', 'title': 'b'}""");
+
+        assertThat(reload(""))
+                .contains(
+                        "\"a and b\"", "UNIQUE (id, a)", "NOT ENFORCED", "read_units = 9", "folded", "UNIQUE (title)");
+    }
+
+    @Test
+    void whatAnSdkHasWrittenLoadsOrIsNamed() throws Exception {
+        Path file = directory.resolve("dump.sql");
+        try (ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
+                PartitaServer server = PartitaServer.open(
+                        store,
+                        ServerOptions.of(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE))) {
+            String address = "//127.0.0.1:" + server.address().getPort();
+            run("sql", address, "-e", """
+                    CREATE TABLE owners (id INT PRIMARY KEY, code INT UNIQUE);
+                    CREATE TABLE pets (id INT PRIMARY KEY, code INT REFERENCES owners (code));
+                    INSERT INTO owners VALUES (1, 7)""");
+            writeWithSdk(URI.create("http:" + address));
+
+            assertThat(run("dump", address, "-o", file).errors())
+                    .contains("\"pets\" has settings", "tags, deletion protection, a resource policy");
+        }
+
+        assertThat(CommandRun.of("sql", copy, "-f", file).errors())
+                .contains("23505", "(code) = (7); change or delete the rows");
+        assertThat(run("sql", copy, "--format=csv", "-e", "DELETE FROM owners WHERE id = 2 RETURNING id, code")
+                        .output())
+                .contains("2,7");
+        String script = Files.readString(file);
+        run("sql", copy, "-e", script.substring(script.indexOf("ALTER TABLE owners")));
+        assertThat(run("sql", copy, "--format=csv", "-e", "CHECK TABLE pets").output())
+                .contains("(code) = (9)");
+    }
+
+    /** Writes a duplicate, an orphan, and settings that SQL does not have. */
+    private static void writeWithSdk(URI endpoint) {
+        try (DynamoDbClient sdk = DynamoDbClient.builder()
+                .endpointOverride(endpoint)
+                .region(Region.US_EAST_1)
+                .credentialsProvider(() -> AwsBasicCredentials.create("any", "any"))
+                .build()) {
+            Map.of("owners", "7", "pets", "9")
+                    .forEach((table, code) -> sdk.putItem(put -> put.tableName(table)
+                            .item(Map.of("id", AttributeValue.fromN("2"), "code", AttributeValue.fromN(code)))));
+            String arn = sdk.updateTable(update -> update.tableName("pets").deletionProtectionEnabled(true))
+                    .tableDescription()
+                    .tableArn();
+            sdk.tagResource(request -> request.resourceArn(arn)
+                    .tags(Tag.builder().key("team").value("zoo").build()));
+            String policy = """
+                    {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*", "Action": "dynamodb:DeleteItem", "Resource": "%s"}]}""".formatted(arn);
+            sdk.putResourcePolicy(request -> request.resourceArn(arn).policy(policy));
+        }
     }
 
     @Test
@@ -166,6 +267,8 @@ class DumpCommandTest {
                 "INSERT /*+ STORED */ INTO things (id) VALUES (1, 2) --> 2 values for 1",
                 "INSERT /*+ STORED */ INTO things VALUE [1] --> an item is a map",
                 "INSERT /*+ STORED */ INTO things VALUE [{'id': -1}] --> 23514",
+                "INSERT /*+ STORED */ INTO things VALUE ['no Base64'] --> not an item that a dump has encoded",
+                "INSERT /*+ STORED */ INTO things VALUE ['AQUB'] --> not an item that a dump has encoded",
                 "SELECT /*+ STORED */ * FROM things --> only for INSERT",
                 "CREATE TABLE other (id INT PRIMARY KEY) WITH (primary_key = 'none') --> declares no key"
             })

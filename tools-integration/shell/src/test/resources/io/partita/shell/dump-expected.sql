@@ -64,10 +64,8 @@ CREATE TABLE people (
     data JSONB,
     photo BYTEA,
     PRIMARY KEY (id),
-    CONSTRAINT people_mail_key UNIQUE (mail),
     INDEX by_mail ((LOWER(mail)), age)
 );
-CREATE UNIQUE INDEX one_age ON people (age) WHERE age > 0;
 
 CREATE INDEX in_data ON people USING gin (data);
 
@@ -134,6 +132,12 @@ SELECT SETVAL('old_id_seq', 15);
 SELECT SETVAL('people_id_seq', 8);
 
 SELECT SETVAL('spent', 1);
+
+-- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.
+
+ALTER TABLE people ADD CONSTRAINT people_mail_key UNIQUE (mail);
+
+CREATE UNIQUE INDEX one_age ON people (age) WHERE age > 0;
 
 ALTER TABLE events ADD CONSTRAINT events_half_check CHECK (POSTGRESQL(half / 2 < 9)) NOT VALID;
 

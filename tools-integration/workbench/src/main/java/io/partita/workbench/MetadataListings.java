@@ -29,7 +29,9 @@ final class MetadataListings {
 
     private static ResultSet open(DatabaseMetaData metadata, String listing, String table) throws SQLException {
         return switch (listing) {
-            case "tables" -> metadata.getTables(null, null, "%", null);
+            case "tables" ->
+                metadata.getTables(
+                        null, null, table.isEmpty() ? "%" : pattern(table, metadata.getSearchStringEscape()), null);
             case "columns" -> metadata.getColumns(null, null, pattern(table, metadata.getSearchStringEscape()), "%");
             case "primaryKeys" -> metadata.getPrimaryKeys(null, null, table);
             case "indexes" -> metadata.getIndexInfo(null, null, table, false, true);

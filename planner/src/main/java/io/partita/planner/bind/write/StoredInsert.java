@@ -53,7 +53,9 @@ public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable ta
         if (insert.source() instanceof Statement.InsertValue value
                 && value.value() instanceof Expression.ListLiteral list
                 && !list.elements().isEmpty()) {
-            return list.elements().stream().map(values::bindValue).toList();
+            return list.elements().stream()
+                    .map(element -> item(element, values))
+                    .toList();
         } else if (insert.source() instanceof Statement.InsertRows rows
                 && !rows.columns().isEmpty()) {
             TableScope scope = new TableScope(binding, table, null);
@@ -64,6 +66,12 @@ public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable ta
             return rows.rows().stream().map(row -> item(columns, row, values)).toList();
         }
         throw otherForm();
+    }
+
+    private static Scalar item(Expression element, ExpressionBinder values) {
+        return element instanceof Expression.StringLiteral text
+                ? new Scalar.Constant(Base64Item.decode(text.value(), text.position()))
+                : values.bindValue(element);
     }
 
     private static Scalar item(List<String> columns, Expression.RowValue row, ExpressionBinder values) {

@@ -11,6 +11,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.execute.constraint.ConstraintErrors;
 import io.partita.planner.execute.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
@@ -178,7 +179,10 @@ public final class TableChanges {
         }
         List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)
                 .run(plan.followers(), plan.indexCapacity(), whenHeld, (rule, violation) -> {
-                    throw violation;
+                    throw violation.code() == QueryErrorCode.DUPLICATE_KEY
+                                    && rows.computed().isEmpty()
+                            ? ConstraintErrors.amongExistingRows(violation, rule, after.name())
+                            : violation;
                 });
         boolean hasChanged = !after.schema().equals(before.definition().schema())
                 || !after.name().equals(before.name())

@@ -21,6 +21,15 @@ public final class ConstraintErrors {
                 .breaking(constraint, table.name());
     }
 
+    /** Adds the cure to a duplicate that a change of the table has found. */
+    public static QueryException amongExistingRows(QueryException duplicate, String constraint, String table) {
+        return new QueryException(
+                        duplicate.code(),
+                        duplicate.getMessage()
+                                + "; change or delete the rows that share a value, and repeat this statement")
+                .breaking(constraint, table);
+    }
+
     static QueryException noPlace(UniqueKey key) {
         return new QueryException(QueryErrorCode.DUPLICATE_KEY, sameDigits(key))
                 .breaking(key.name(), key.table().name());

@@ -71,7 +71,7 @@ public final class DefinitionText {
         return new DefinitionText(table, timeToLive, recoveryDays, dialect, null).statement();
     }
 
-    /** The text for a dump, which leaves nothing to a guess. Its statement lacks the checks and foreign keys, which follow the rows. */
+    /** The text for a dump, which leaves nothing to a guess. Its statement lacks the constraints that follow the rows. */
     public static DefinitionText forDump(
             TableDefinition table, TimeToLive timeToLive, int recoveryDays, String identityOptions) {
         return new DefinitionText(table, timeToLive, recoveryDays, SessionOptions.Dialect.SQL, identityOptions);
@@ -123,21 +123,16 @@ public final class DefinitionText {
         List<String> parts = TableTraits.isSqlTable(table) ? sqlColumns() : documentColumns();
         rules.constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique unique && unique.isIndex()))
-                .filter(constraint -> !isForDump() || constraint instanceof TableConstraint.Unique)
+                .filter(constraint -> !followsRows(constraint))
                 .map(this::constraint)
                 .forEach(parts::add);
         List<String> following = new ArrayList<>();
         for (IndexDefinition index : TableKeys.declaredIndexes(table)) {
             TableConstraint.Unique unique =
                     TableKeys.uniqueOf(index, rules.constraints()).orElse(null);
-            if (unique != null && unique.isIndex()) {
-                following.add(
-                        ";\nCREATE UNIQUE INDEX " + spelt(unique.name()) + " ON " + spelt(table.name()) + body(index));
-            } else if (unique != null || Ordering.isKeyIndex(index)) {
-                // The table declares such an index, but not its options.
-                if (!options(index).isEmpty()) {
-                    following.add(";\nALTER TABLE " + spelt(table.name()) + " ALTER INDEX " + spelt(index.name())
-                            + " SET (" + String.join(", ", options(index)) + ")");
+            if (unique != null || Ordering.isKeyIndex(index)) {
+                if (unique == null || !followsRows(unique)) {
+                    indexStatement(index, unique).ifPresent(statement -> following.add(";\n" + statement));
                 }
             } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
@@ -161,6 +156,40 @@ public final class DefinitionText {
                         : spelt(table.name());
         return "CREATE TABLE " + name + " (\n    " + String.join(",\n    ", parts) + "\n)" + options()
                 + String.join("", following);
+    }
+
+    /** A dump adds a constraint after the rows if they could break it. */
+    private boolean followsRows(TableConstraint constraint) {
+        return isForDump()
+                && !(constraint instanceof TableConstraint.Unique && constraint.id() == TableConstraint.NO_GUARDS);
+    }
+
+    /** The statements for the unique constraints and indexes that {@link #statement} leaves out of a dump. */
+    public List<String> lateUniques() {
+        List<String> statements = new ArrayList<>();
+        for (TableConstraint.Unique unique : rules.all(TableConstraint.Unique.class)) {
+            if (followsRows(unique)) {
+                if (!unique.isIndex()) {
+                    statements.add("ALTER TABLE " + spelt(table.name()) + " ADD " + constraint(unique));
+                }
+                table.index(TableKeys.indexName(unique.name()))
+                        .flatMap(index -> indexStatement(index, unique))
+                        .ifPresent(statements::add);
+            }
+        }
+        return statements;
+    }
+
+    /** Creates a unique index. An index that comes with a constraint or the key only gets its options. */
+    private Optional<String> indexStatement(IndexDefinition index, TableConstraint.@Nullable Unique unique) {
+        if (unique != null && unique.isIndex()) {
+            return Optional.of(
+                    "CREATE UNIQUE INDEX " + spelt(unique.name()) + " ON " + spelt(table.name()) + body(index));
+        }
+        return options(index).isEmpty()
+                ? Optional.empty()
+                : Optional.of("ALTER TABLE " + spelt(table.name()) + " ALTER INDEX " + spelt(index.name()) + " SET ("
+                        + String.join(", ", options(index)) + ")");
     }
 
     private List<String> sqlColumns() {

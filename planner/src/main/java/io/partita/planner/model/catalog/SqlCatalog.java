@@ -277,13 +277,19 @@ public final class SqlCatalog {
 
     /** Whether a table on Partita's engine has a resource policy, as far as this user may know; not cached. */
     public boolean hasResourcePolicy(String table) {
+        return !attachments(table).isEmpty();
+    }
+
+    /** Names the resource policy of a table and what else the endpoint has attached to it, as far as this user may know; not cached. */
+    public List<String> attachments(String table) {
         try {
-            // The description from a server lacks the policies, and they are its only attachments.
-            return !store.describeKeys(table).definition().settings().policies().isEmpty()
-                    || !store.attachments(table).isEmpty();
+            // Only the description from an embedded engine has the policies.
+            return store.describeKeys(table).definition().settings().policies().isEmpty()
+                    ? store.attachments(table)
+                    : List.of("a resource policy");
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                return false;
+                return List.of();
             }
             throw QueryException.of(failure);
         }

@@ -20,21 +20,38 @@ class FormatsTest {
     private static final Pattern VERSION =
             Pattern.compile("(?:VERSION|TABLE_FORMAT) = ([0-9]+);|\"[^\"\\n]*\\bversion ([0-9]+)");
 
-    /** What it is with the class that writes it, the version, since when, and the archive that has it or {@code messages}. */
+    /** What it is, the version, the class that writes it, and the archive that has it or {@code messages}. */
     private static final Pattern ROW =
-            Pattern.compile("\\| [^|]*`(\\w+)`[^|]* \\| ([0-9]+) \\| [^|]+ \\| `?([\\w.]+)`?[^|]* \\|");
+            Pattern.compile("\\| ([^|\\n]+) \\| ([0-9]+) \\| `(\\w+)` \\| `?([\\w.]+)`? \\|");
 
-    private static final String PAGE = "docs/compatibility.md";
+    private static final String PAGE = "docs/development.md";
 
     /** A row of the page. */
-    private record Format(String writer, String version, String archive) {}
+    private record Format(String name, String version, String writer, String archive) {}
+
+    private static List<Format> formats() throws IOException {
+        return ROW.matcher(Files.readString(Repository.root().resolve(PAGE)))
+                .results()
+                .map(row -> new Format(row.group(1), row.group(2), row.group(3), row.group(4)))
+                .toList();
+    }
+
+    @Test
+    void theManualHasTheSameVersionsInTheSameOrder() throws IOException {
+        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/compatibility.md")).stream()
+                .filter(line -> line.matches("\\| [^|]+ \\| [0-9]+ \\| [0-9.]+ \\|"))
+                .toList();
+        assertThat(rows)
+                .zipSatisfy(
+                        formats(),
+                        (row, format) -> assertThat(row)
+                                .startsWith("| " + format.name())
+                                .contains(" | " + format.version() + " | "));
+    }
 
     @Test
     void everyVersionIsInTheTableAndInAnArchive() throws Exception {
-        List<Format> formats = ROW.matcher(Files.readString(Repository.root().resolve(PAGE)))
-                .results()
-                .map(row -> new Format(row.group(1), row.group(2), row.group(3)))
-                .toList();
+        List<Format> formats = formats();
         TreeSet<String> documented = new TreeSet<>();
         formats.forEach(format -> documented.add(format.writer() + " writes version " + format.version()));
         Set<String> written = written();

@@ -62,6 +62,26 @@ final class RelationalDataTest {
     }
 
     @Test
+    void anIndexSaysWhatItLeavesOut() throws SQLException {
+        scene.sql(
+                "CREATE TABLE seats (hall INT, place INT, guest TEXT NOT NULL)",
+                "CREATE INDEX by_place ON seats (hall, place) WITH (ordered = false)",
+                "CREATE UNIQUE INDEX \"one per guest\" ON seats (guest)",
+                "INSERT INTO seats VALUES (1, 1, 'Seated'), (1, NULL, 'Standing'), (2, 1, 'Elsewhere')");
+        Browser page = scene.open("Data").click("seats").shows("Standing", "about 3 items");
+        page.choose("Table or index", "Index by_place")
+                .type("Value", "1", Keys.ENTER)
+                .shows("no value in place.", "Seated")
+                .click("Read the table instead")
+                .shows("Seated", "Standing")
+                .lacks("Elsewhere", "may leave out");
+        page.choose("Table or index", "Index one per guest")
+                .click("Run")
+                .shows("Elsewhere")
+                .lacks("may leave out");
+    }
+
+    @Test
     void linksFiltersAndOrderAreInTheAddress() throws Exception {
         String ids = ".view:not([hidden]) td:nth-child(2)";
         Browser page = scene.open("Data")

@@ -66,6 +66,7 @@ final class RelationalViewsTest {
 
     @Test
     void theDatabaseIsModelledAndGetsOnlyTheDifference() throws Exception {
+        scene.sql("COMMENT ON TABLE visits IS 'Who''s been here; all'");
         Browser page = scene.open("Model")
                 .click("Load from database")
                 .click("customers")
@@ -111,7 +112,12 @@ final class RelationalViewsTest {
                 .choose("Content", "All definitions")
                 .confirm("Save");
         assertHasTheChanges(String.join(";\n", ShopSchema.statements()) + ";\n" + difference);
-        assertHasTheChanges(Files.readString(page.download("V3__database.sql")));
+        String whole = Files.readString(page.download("V3__database.sql"));
+        assertHasTheChanges(whole);
+        assertThat(whole.lines().filter(line -> line.startsWith("COMMENT")))
+                .containsExactlyInAnyOrder(
+                        "COMMENT ON TABLE \"visits\" IS 'Who''s been here; all';",
+                        "COMMENT ON COLUMN \"orders\".\"net\" IS 'In euros';");
 
         page.click("Apply 4 changes")
                 .confirm("Apply")

@@ -12,8 +12,10 @@ import io.partita.engine.regions.RegionalStore;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.jdbc.PartitaConnection;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
@@ -111,6 +113,27 @@ class GlobalTablesOverHttpTest {
         run(eu, "ALTER TABLE notes DROP REPLICA 'us'");
         Eventually.holds(() -> assertThat(run(us, "SHOW TABLES")).doesNotContain("notes"));
         assertThat(run(eu, "INSERT INTO notes (n) VALUES (7) RETURNING id")).containsExactly("100000003");
+    }
+
+    @Test
+    void aDumpAddsTheReplicasAgain() throws Exception {
+        try (Connection here = DriverManager.getConnection(us.getMetaData().getURL() + "?tablePrefix=dumped_")) {
+            run(
+                    here,
+                    "CREATE TABLE votes (id INT PRIMARY KEY)",
+                    "INSERT INTO votes VALUES (4)",
+                    "ALTER TABLE votes ADD REPLICA 'eu'");
+            StringWriter script = new StringWriter();
+            assertThat(here.unwrap(PartitaConnection.class).dump(script, true, (task, rows, total) -> {}))
+                    .singleElement()
+                    .asString()
+                    .contains("ADD REPLICA");
+
+            String renamed = script.toString().replace("votes", "loaded_votes");
+            run(us, renamed.substring(0, renamed.lastIndexOf(';')).split(";\n", -1));
+            Eventually.holds(
+                    () -> assertThat(run(eu, "SELECT id FROM loaded_votes")).containsExactly("4"));
+        }
     }
 
     @Test

@@ -1,7 +1,7 @@
 /** Tables and views with their columns, keys and indexes, as the driver's metadata has them. */
 import { listing, post, unlessRefused } from "./api.js";
 import { clausesOf } from "./clauses.js";
-import { quotedName } from "./values.js";
+import { quotedName, quotedText } from "./values.js";
 
 /** @typedef {import("./api.js").Options} Options */
 /** @typedef {Record<string, string>} Row of a listing; NULL is empty */
@@ -70,9 +70,9 @@ function metadata(listings, table, { session }) {
   return post("metadata", { listings: listings.join(), table, ...(session && { session }) });
 }
 
-/** @param {Options} options @returns {Promise<Listed[]>} */
-export async function tables(options = {}) {
-  const found = await metadata(["tables"], "", options);
+/** At Amazon, only a table that is named comes with its comment. @param {Options} options @param {string} name or empty for all @returns {Promise<Listed[]>} */
+export async function tables(options = {}, name = "") {
+  const found = await metadata(["tables"], name, options);
   return found.tables.map((row) => ({ name: row.TABLE_NAME, kind: /** @type {Listed["kind"]} */ (row.TABLE_TYPE), comment: row.REMARKS }));
 }
 
@@ -121,14 +121,28 @@ export async function describe(listed, options = {}) {
     key,
     paths: [
       keysOf("", found.indexes.slice(0, key.length), columns),
-      ...[...others].map(([index, rows]) => ({ ...keysOf(index, rows, columns), listed: built.find((row) => row.index_name === index) })),
+      ...[...others].map(([index, rows]) => ({
+        ...keysOf(index, rows, columns),
+        listed: built.find((row) => row.index_name === storedName(index)),
+      })),
     ],
     parents: foreignKeys(found.importedKeys),
     children: foreignKeys(found.exportedKeys),
-    size: key.length > 0 ? Number(found.indexes[0].CARDINALITY) : 0,
+    size: key.length > 0 ? Number(found.indexes[0].CARDINALITY) : isView ? 0 : await sizeOf(listed.name, options),
     definition: statement,
     clauses: clausesOf(isView ? "" : statement),
   };
+}
+
+/** JDBC reports the size with the primary key, so this is for a table without one. @param {string} table @param {Options} options */
+async function sizeOf(table, options) {
+  const alike = await unlessRefused(listing(`SHOW TABLES LIKE ${quotedText(table)}`, options));
+  return Number(alike?.find((row) => row.table_name === table)?.items ?? 0);
+}
+
+/** The name of an index in FROM and SHOW INDEXES. A unique constraint may have characters that the name of its index cannot. @param {string} index */
+export function storedName(index) {
+  return index.replace(/[^\w.-]/gu, "_");
 }
 
 /** @param {Row} row of getColumns @param {Row | undefined} described @param {Awaited<ReturnType<typeof userTypes>>} types @returns {Column} */

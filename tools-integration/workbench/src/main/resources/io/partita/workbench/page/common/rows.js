@@ -1,4 +1,5 @@
 /** Reads items together with what identifies them. A row of a table without a primary key has a hidden id. */
+import { storedName } from "./catalog.js";
 import { attribute, quotedName } from "./values.js";
 
 /** @typedef {import("./catalog.js").Table} Table */
@@ -12,7 +13,7 @@ const hiddenKeys = new WeakMap();
 
 /** @param {Table} table @param {string} index or empty */
 export function source(table, index) {
-  return [table.name, index].filter(Boolean).map(quotedName).join(".");
+  return [table.name, storedName(index)].filter(Boolean).map(quotedName).join(".");
 }
 
 /** What follows SELECT in a query of items, up to WHERE. @param {Table} table @param {string} index or empty */

@@ -7,7 +7,7 @@ import { exportRows } from "../common/transfers.js";
 import { openInEditor } from "../sql/editor.js";
 import { filterForm } from "./filters.js";
 import { itemGrid } from "./item-grid.js";
-import { queryOf } from "./query.js";
+import { optionalKeys, queryOf } from "./query.js";
 
 const PAGE = 50;
 
@@ -94,6 +94,23 @@ export function browser(table, place, may, onMove) {
     }
   }
 
+  function indexNotice() {
+    const columns = optionalKeys(table, place);
+    const readTable = () => {
+      form.path.value = "";
+      return move({});
+    };
+    return (
+      columns.length > 0 &&
+      el(
+        "div",
+        "row",
+        message("warning", `This index may leave out items that have no value in ${columns.join(" or ")}.`),
+        button("Read the table instead", readTable),
+      )
+    );
+  }
+
   /** @param {Cursor} own @param {ReturnType<typeof withItems>[]} pages those that were read @param {number} number */
   function show(own, pages, number) {
     if (own !== cursor) {
@@ -122,6 +139,7 @@ export function browser(table, place, may, onMove) {
         rows.actions,
         el("span", "row", previous, next),
       ),
+      indexNotice(),
       page.warnings.map((warning) => message("warning", warning)),
       page.items.length ? rows.element : empty("No items", advice),
     );

@@ -20,6 +20,7 @@ export const TESTS = new Map([
   ["exists", "IS NOT MISSING"],
   ["is missing", "IS MISSING"],
 ]);
+const PASS_WITHOUT_VALUE = ["is null", "exists", "is missing"];
 export const OPERATORS = [...SIGNS, ...FUNCTIONS.keys(), ...TESTS.keys()];
 
 /** A filter may come from an address, so no part of it is taken as SQL. @param {Table} table @param {import("./address.js").Filter} filter */
@@ -34,6 +35,18 @@ function condition(table, { column, operator, value }) {
   // SQL reads a quoted literal as the type of the attribute.
   const operand = /^[NB]S?$/.test(type) ? literal(typed(type[0], value.trim())) : quotedText(value);
   return FUNCTIONS.has(operator) ? `${FUNCTIONS.get(operator)}(${name}, ${operand})` : `${name} ${operator} ${operand}`;
+}
+
+/**
+ * The key columns of the chosen index in which a matching item may have no value. A read of the index can miss such an item.
+ *
+ * @param {Table} table
+ * @param {Required<import("./address.js").Place>} place
+ */
+export function optionalKeys(table, { index, filters }) {
+  const demanded = filters.filter(({ operator }) => !PASS_WITHOUT_VALUE.includes(operator)).map(({ column }) => column);
+  const parts = table.paths.find((path) => path.name === index)?.parts ?? [];
+  return parts.filter((part) => !table.key.includes(part) && !columnNamed(table, part)?.isRequired && !demanded.includes(part));
 }
 
 /** @param {Table} table @param {Required<import("./address.js").Place>} place */

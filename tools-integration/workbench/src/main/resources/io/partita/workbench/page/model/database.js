@@ -22,7 +22,8 @@ async function read(all, chosen, progress) {
   const found = [];
   for (const name of chosen) {
     stepping(progress, `Reading ${name}`, found.length, chosen.size);
-    const table = await definedTable({ name, kind: "TABLE", comment: "" }, {});
+    const comment = (await tables({}, name)).find((each) => each.name === name)?.comment ?? "";
+    const table = await definedTable({ name, kind: "TABLE", comment }, {});
     table.parents.forEach((key) => chosen.add(key.parent));
     found.push(table);
   }

@@ -1,6 +1,6 @@
 /** The statements that define the tables of a model, made of what SHOW CREATE TABLE prints. */
 import { outerWords, statementsOf, unquoted } from "../common/script.js";
-import { quotedName } from "../common/values.js";
+import { quotedName, quotedText } from "../common/values.js";
 
 /** @typedef {import("./schema.js").DefinedTable} DefinedTable */
 
@@ -28,6 +28,16 @@ function withNumbering({ name, definition, identity }) {
   return numbered === definition ? `${definition};${restart(name, identity.column, identity.start)}` : numbered;
 }
 
+/** @param {DefinedTable} table */
+function commentsOf({ name, comment, columns }) {
+  return [
+    [`TABLE ${quotedName(name)}`, comment],
+    ...columns.map((column) => [`COLUMN ${quotedName(name)}.${quotedName(column.name)}`, column.comment]),
+  ]
+    .filter(([, text]) => text !== "")
+    .map(([subject, text]) => `COMMENT ON ${subject} IS ${quotedText(text)}`);
+}
+
 /**
  * A foreign key to its own table or a later one is among `lateKeys`, which must run after all tables and items are there.
  *
@@ -44,7 +54,7 @@ export function definitionsOf(tables) {
       lateKeys.push(`ALTER TABLE ${quotedName(table.name)} ADD ${key}`);
       return "";
     });
-    return statementsOf(script).map(({ text }) => text);
+    return [...statementsOf(script).map(({ text }) => text), ...commentsOf(table)];
   });
   return { creations, lateKeys };
 }
