@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
@@ -32,8 +33,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of expressions whose meaning depends on the dialect. */
 public record DialectBinder(Binding binding, @Nullable Scope scope) {
-    /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
-    private static final String SWITCH = Dialect.POSTGRESQL.name();
 
     private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
 
@@ -146,10 +145,10 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                         .toList());
     }
 
-    /** Binds a call of {@link #SWITCH}, or returns null for any other. */
+    /** Binds a call of {@link RuleText#DIALECT_SWITCH}, or returns null for any other. */
     @Nullable
     Scalar switched(Expression.FunctionCall call) {
-        return call.name().text().equalsIgnoreCase(SWITCH)
+        return call.name().text().equalsIgnoreCase(RuleText.DIALECT_SWITCH)
                         && call.arguments().size() == 1
                         && call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()))
                 ? new ExpressionBinder(binding.in(Dialect.POSTGRESQL), scope)
@@ -162,7 +161,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         Position at = written.position();
         return binding.options().dialect() == Dialect.SQL || meansTheSameInSql(written)
                 ? written
-                : Expression.FunctionCall.of(new Identifier(SWITCH, false, at), List.of(written), at);
+                : Expression.FunctionCall.of(new Identifier(RuleText.DIALECT_SWITCH, false, at), List.of(written), at);
     }
 
     private boolean meansTheSameInSql(Expression written) {

@@ -31,6 +31,9 @@ public final class RuleText {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
     private static final Set<String> RESERVED = StatementParser.reservedWords();
 
+    /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
+    public static final String DIALECT_SWITCH = "POSTGRESQL";
+
     private RuleText() {}
 
     /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
@@ -42,9 +45,12 @@ public final class RuleText {
 
     /** A name as a statement in a dialect must give it to a new object, so that it keeps its case. */
     public static String ofName(String name, SessionOptions.Dialect dialect) {
-        boolean wouldFold = dialect.has(Meaning.POSTGRESQL_NAMES)
-                && PLAIN.matcher(name).matches()
-                && !name.equals(name.toLowerCase(Locale.ROOT));
+        return dialect.has(Meaning.POSTGRESQL_NAMES) ? ofUnfoldedName(name) : ofName(name);
+    }
+
+    /** A name for a reader that folds unquoted names to lower case. */
+    public static String ofUnfoldedName(String name) {
+        boolean wouldFold = PLAIN.matcher(name).matches() && !name.equals(name.toLowerCase(Locale.ROOT));
         return wouldFold ? '"' + name + '"' : ofName(name);
     }
 

@@ -8,7 +8,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +31,7 @@ final class PgText {
     private PgText() {}
 
     static String name(String name) {
-        return RuleText.ofName(name, SessionOptions.Dialect.POSTGRESQL);
+        return RuleText.ofUnfoldedName(name);
     }
 
     static String names(List<String> names) {
@@ -64,7 +63,7 @@ final class PgText {
         if (parsed instanceof Expression.PathExpression path && path.steps().isEmpty()) {
             return name(path.root().text());
         } else if (parsed instanceof Expression.FunctionCall call
-                && call.name().text().equalsIgnoreCase(SessionOptions.Dialect.POSTGRESQL.name())
+                && call.name().text().equalsIgnoreCase(RuleText.DIALECT_SWITCH)
                 && call.arguments().size() == 1) {
             return expression(StatementFormatter.format(call.arguments().get(0)), isPretty);
         }
