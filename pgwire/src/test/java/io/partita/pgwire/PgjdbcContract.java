@@ -165,7 +165,7 @@ abstract class PgjdbcContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {TEXT, BINARY})
+    @ValueSource(strings = {SIMPLE, TEXT, BINARY})
     void theOffsetThatTheDriverAddsToLocalTimesIsIgnored(String mode) throws SQLException {
         reconnect(mode);
         run(connection, "SET TIME ZONE 'Pacific/Marquesas'", "CREATE TABLE typed (d DATE, t TIME, s TIMESTAMP)");

@@ -65,6 +65,27 @@ final class ForeignSpellings {
         return new ForeignSpellings(tokens).reduce();
     }
 
+    /** Drops the name of the database before a schema, as in {@code partita.public.orders}. */
+    static TokenList withoutDatabase(TokenList tokens) {
+        return new ForeignSpellings(tokens).withoutDatabase();
+    }
+
+    private TokenList withoutDatabase() {
+        for (int at = 0; at < tokens.size(); at++) {
+            boolean beginsThreeNames = tokens.type(at + 1) == PartitaLexer.DOT
+                    && tokens.type(at + 3) == PartitaLexer.DOT
+                    && tokens.type(at - 1) != PartitaLexer.DOT;
+            if (beginsThreeNames
+                    && isName(at, "partita")
+                    && (isName(at + 2, "public")
+                            || isName(at + 2, "pg_catalog")
+                            || isName(at + 2, "information_schema"))) {
+                dropped.set(at, at + 2);
+            }
+        }
+        return dropped.isEmpty() ? tokens : tokens.without(dropped);
+    }
+
     /** Whether a statement stores its expressions in a schema record. */
     static boolean storesExpressions(TokenList tokens) {
         return DEFINING.contains(tokens.type(0))

@@ -32,7 +32,7 @@ public final class StatementReader {
         Source source = new Source(text);
         TokenList written = TokenList.of(source, isSql);
         if (spelling.isPostgresql()) {
-            written = new ImpliedClauses(written).without();
+            written = new ImpliedClauses(ForeignSpellings.withoutDatabase(written)).without();
             NumberedParameters.read(source, written);
         }
         TokenList tokens = isSql ? ForeignSpellings.reduce(written) : written;

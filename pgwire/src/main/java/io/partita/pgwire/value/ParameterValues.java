@@ -8,6 +8,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.PostgresqlType;
@@ -15,15 +16,9 @@ import io.partita.planner.model.type.SqlType;
 import java.nio.BufferUnderflowException;
 import java.sql.SQLException;
 import java.time.DateTimeException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads the values of parameters, with the conversions of CAST. */
 public record ParameterValues(Arguments session) {
-    /** PostgreSQL's driver adds an offset to dates and local times, and the server ignores it. */
-    private static final Pattern LOCAL_WITH_OFFSET =
-            Pattern.compile("([\\d-]{10} |[\\dT -]{0,11}\\d\\d:[\\d:.]{2,15} ?)(?:Z|[+-][\\d:]{2,8})");
-
     /** The time to read a number grows with the square of its digits. */
     private static final int LONGEST_NUMBER = 2_000;
 
@@ -67,10 +62,7 @@ public record ParameterValues(Arguments session) {
             // The statement reads JSON from its text, as it does for a parameter of JDBC.
             case STRING, JSON -> AttributeValue.of(text);
             case BINARY -> TypedText.BYTEA.read(text);
-            case DATE, TIME, LOCAL_TIMESTAMP -> {
-                Matcher local = LOCAL_WITH_OFFSET.matcher(text);
-                yield convert(local.matches() ? local.group(1).strip() : text, target);
-            }
+            case DATE, TIME, LOCAL_TIMESTAMP -> convert(SpelledTimes.withoutOffset(text), target);
             case INTEGER, BIGINT, NUMBER, DOUBLE -> {
                 if (text.length() > LONGEST_NUMBER) {
                     throw new QueryException(QueryErrorCode.NUMBER_OUT_OF_RANGE, "the number has too many digits");

@@ -61,9 +61,27 @@ final class DefinitionExecutor {
 
     void execute(Plan.Defining plan) {
         try {
+            rehearseChangeOfType(steps(plan).toList());
             dispatch(plan);
         } catch (StoreException failure) {
             throw QueryException.of(failure);
+        }
+    }
+
+    private static Stream<Plan.Defining> steps(Plan.Defining plan) {
+        return plan instanceof Plan.InOrder several
+                ? several.plans().stream().flatMap(DefinitionExecutor::steps)
+                : Stream.of(plan);
+    }
+
+    /** Lets a row refuse the change of a type before any table or view has it. The first step takes itself back if it fails. */
+    private void rehearseChangeOfType(List<Plan.Defining> steps) {
+        if (steps.stream().anyMatch(step -> step instanceof Plan.ChangingType type && type.after() != null)) {
+            for (Plan.Defining step : steps.subList(1, steps.size())) {
+                if (step instanceof Plan.ChangingTable table && table.rows().dependsOnRows()) {
+                    changes.rehearse(table);
+                }
+            }
         }
     }
 

@@ -10,9 +10,14 @@ import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +71,35 @@ public record CatalogOperands(ExpressionBinder expressions) {
                 .filter(form -> form != CatalogForm.VECTOR && form.name().equals(type.name()))
                 .findFirst()
                 .orElse(null);
+    }
+
+    Scalar call(CatalogFunction function, List<Expression> arguments) {
+        return new Scalar.Call(
+                function,
+                function.symbol().equals("PG_TYPEOF")
+                        ? List.of(new Scalar.Constant(AttributeValue.of(typeName(arguments.get(0)))))
+                        : expressions.bindAll(arguments));
+    }
+
+    /** The name in {@code pg_type} of the type of an expression. */
+    private String typeName(Expression written) {
+        Scalar value = expressions.bind(written);
+        ColumnDescription column = expressions.types().describe("", value).inItsForm();
+        ValueForm form = column.form();
+        String prefix = form.element() == null ? "" : "_";
+        if (form.enumType() != null) {
+            return prefix + form.enumType().name();
+        }
+        String declared =
+                written instanceof Expression.Cast cast ? cast.type().name() : expressions.declaredType(value);
+        DeclaredType type = DeclaredType.of(Objects.requireNonNullElse(declared, "ANY"));
+        SqlType single = Objects.requireNonNullElse(
+                form.element(), column.type() == SqlType.LIST ? SqlType.JSON : column.type());
+        return prefix
+                + PostgresqlType.of(
+                                single,
+                                Objects.requireNonNullElse(type.element(), type).name())
+                        .typeName();
     }
 
     /** Binds the name of a sequence. The cast in {@code 'ids'::regclass} is passed over, so that drawing a number reads no catalog. */

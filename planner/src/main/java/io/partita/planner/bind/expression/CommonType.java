@@ -3,6 +3,7 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DocumentOrder;
@@ -16,6 +17,7 @@ import io.partita.planner.model.expression.TimeExtreme;
 import io.partita.planner.model.function.LibraryFunction;
 import io.partita.planner.model.interval.IntervalText;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
@@ -117,10 +119,30 @@ public final class CommonType {
                 : null;
     }
 
+    /** Refuses a literal among the possible results of a call if it is no label of the enum beside it. */
+    private void requireLabels(List<Expression> written, List<Scalar> results) {
+        EnumType type = types.enums().among(results);
+        if (type == null || stated(results, types) != SqlType.STRING) {
+            return;
+        }
+        for (Expression result : written) {
+            if (result instanceof Expression.StringLiteral label) {
+                EnumOperands.require(type, AttributeValue.of(label.value()), label.position());
+            }
+        }
+    }
+
     /** Makes a call of CASE, COALESCE or a library function, with its possible results converted to their common type. */
-    Scalar call(ScalarFunction function, List<Scalar> operands) {
+    Scalar call(ScalarFunction function, List<Expression> written, List<Scalar> operands) {
         List<Integer> places = resultPlaces(function, operands.size());
         List<Scalar> results = places.stream().map(operands::get).toList();
+        if (documents.expressions().binding().has(Meaning.CHECKED_TEXT)) {
+            requireLabels(
+                    resultPlaces(function, written.size()).stream()
+                            .map(written::get)
+                            .toList(),
+                    results);
+        }
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         OrderedDocuments ordered = documents.expressions().orderedDocuments();

@@ -8,6 +8,7 @@ import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.type.ColumnDescription;
@@ -87,7 +88,7 @@ public final class ComparedOperands {
                 .mapToObj(place -> side(written.get(place), operands.get(place)))
                 .toList();
         if (sides.stream().anyMatch(side -> TimeComparison.hasOwnOrder(side.type()))) {
-            List<Scalar> times = expressions.comparison().operands(written, operands);
+            List<Scalar> times = times(sides);
             boolean areInstants = operands.stream().anyMatch(expressions::isInstant)
                     && operands.stream().allMatch(each -> each.isConstant() || expressions.isInstant(each));
             return areInstants
@@ -116,6 +117,28 @@ public final class ComparedOperands {
         return bound.stream().anyMatch(expressions::ignoresCase)
                 ? compared.stream().map(FoldedCase::of).toList()
                 : compared;
+    }
+
+    private List<Scalar> times(List<Side> sides) {
+        boolean areLocal = sides.stream()
+                .map(Side::type)
+                .filter(TimeComparison::hasOwnOrder)
+                .allMatch(expressions.dialect()::ignoresOffset);
+        List<Side> read = areLocal ? sides.stream().map(this::withoutOffset).toList() : sides;
+        return expressions
+                .comparison()
+                .operands(
+                        read.stream().map(Side::written).toList(),
+                        read.stream().map(Side::scalar).toList());
+    }
+
+    private Side withoutOffset(Side side) {
+        return side.written() instanceof StringLiteral text
+                ? new Side(
+                        new StringLiteral(SpelledTimes.withoutOffset(text.value()), text.position()),
+                        expressions.dialect().local(text, side.scalar(), SqlType.LOCAL_TIMESTAMP),
+                        side.type())
+                : side;
     }
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.constraint.RuleText;
@@ -16,11 +17,15 @@ import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SpelledTimes;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -34,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 /** The parts of expressions whose meaning depends on the dialect. */
 public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
+    private static final Scalar SMALLINT = new Scalar.Constant(AttributeValue.of(IntegerRange.SMALLINT.name()));
     private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
 
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
@@ -71,14 +77,57 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 isWhole ? DialectFunction.WHOLE_QUOTIENT : ScalarFunctions.DIVIDE, List.of(dividend, divisor));
     }
 
-    /** Lets a sum or product of whole numbers fail beyond the range of its type. */
-    Scalar inRange(Scalar result) {
+    /** Lets a sum or product of two whole numbers fail beyond the range of its type. */
+    Scalar inRange(Scalar result, Scalar left, Scalar right) {
         ValueForm form = binding.has(Meaning.INTEGER_OVERFLOW)
                 ? new ScalarTypes(scope).forms().of(result)
                 : ValueForm.NONE;
-        return form.isWhole()
-                ? new Scalar.Call(DialectFunction.IN_RANGE, List.of(result, DocumentOperands.name(form.type())))
-                : result;
+        if (!form.isWhole()) {
+            return result;
+        }
+        Scalar range = isSmallint(left) && isSmallint(right) ? SMALLINT : DocumentOperands.name(form.type());
+        return new Scalar.Call(DialectFunction.IN_RANGE, List.of(result, range));
+    }
+
+    /** Whether it is a SMALLINT column, a cast to that type, or a sum or product of these. */
+    private boolean isSmallint(Scalar value) {
+        if (value instanceof Scalar.Call call) {
+            return (call.function() == ScalarFunctions.CAST || call.function() == DialectFunction.IN_RANGE)
+                    && call.operands().get(call.operands().size() - 1).equals(SMALLINT);
+        }
+        String declared = new ExpressionBinder(binding, scope).declaredType(value);
+        return declared != null && IntegerRange.of(DeclaredType.of(declared).name()) == IntegerRange.SMALLINT;
+    }
+
+    /** Whether a literal that is read as this type loses its offset. */
+    boolean ignoresOffset(SqlType type) {
+        return binding.has(Meaning.LOCAL_LITERALS)
+                && (type == SqlType.DATE || type == SqlType.TIME || type == SqlType.LOCAL_TIMESTAMP);
+    }
+
+    /** Drops the offset of a literal that is read as a date or a local time. Other values stay unchanged. */
+    public Scalar local(Expression written, Scalar value, SqlType type) {
+        if (!(written instanceof Expression.StringLiteral text) || !ignoresOffset(type)) {
+            return value;
+        }
+        // Another statement may share the plan, and have an offset where this one has none.
+        return value instanceof Scalar.Argument
+                ? new Scalar.Call(DialectFunction.WITHOUT_OFFSET, List.of(value))
+                : new Scalar.Constant(AttributeValue.of(SpelledTimes.withoutOffset(text.value())));
+    }
+
+    /** Prepares a scalar for its conversion to a UUID. */
+    Scalar uuid(Expression written, Scalar value) {
+        if (!binding.has(Meaning.CHECKED_TEXT)) {
+            return value;
+        }
+        try {
+            return written instanceof Expression.StringLiteral text
+                    ? new Scalar.Constant(TypedText.UUID.read(text.value()))
+                    : new Scalar.Call(DialectFunction.CHECKED_UUID, List.of(value));
+        } catch (QueryException malformed) {
+            throw BindingRefusals.at(malformed, written.position());
+        }
     }
 
     /** Makes a timestamp of a date that is shifted or truncated. Other values stay unchanged. */

@@ -347,7 +347,7 @@ public final class ExpressionBinder {
         return switch (function) {
             case DIVIDE -> dialect().quotient(first, second);
             case REMAINDER -> function.of(first, second);
-            default -> dialect().inRange(function.of(first, second));
+            default -> dialect().inRange(function.of(first, second), left, right);
         };
     }
 
@@ -428,7 +428,9 @@ public final class ExpressionBinder {
 
     private Scalar branches(Case conditional, @Nullable Scalar operand) {
         List<Scalar> operands = new ArrayList<>();
+        List<Expression> written = new ArrayList<>();
         for (Expression.When branch : conditional.branches()) {
+            written.addAll(List.of(branch.condition(), branch.result()));
             operands.add(
                     operand == null
                             ? condition(branch.condition())
@@ -436,7 +438,8 @@ public final class ExpressionBinder {
             operands.add(bind(branch.result()));
         }
         conditional.otherwise().ifPresent(otherwise -> operands.add(bind(otherwise)));
-        return common.call(ScalarFunctions.CASE, operands);
+        conditional.otherwise().ifPresent(written::add);
+        return common.call(ScalarFunctions.CASE, written, operands);
     }
 
     /** {@code CASE operand WHEN candidate}. */
@@ -465,7 +468,7 @@ public final class ExpressionBinder {
         } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
             return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
         }
-        Scalar bound = bind(cast.operand());
+        Scalar bound = castOperand(cast, type);
         Scalar operand = types.asTextOfJson(type == SqlType.STRING ? dialect().text(bound) : bound, type);
         binding.parameters().expect(cast.operand(), type, null);
         if (type == SqlType.JSON && !cast.lenient() && binding.has(Meaning.JSON_VALUES)) {
@@ -483,6 +486,16 @@ public final class ExpressionBinder {
         return typedText(cast.type().name()) == TypedText.CHAR
                 ? new Scalar.Call(TypedText.CHAR, List.of(converted))
                 : converted;
+    }
+
+    private Scalar castOperand(Expression.Cast cast, SqlType type) {
+        Scalar bound = bind(cast.operand());
+        boolean becomesUuid = !cast.lenient()
+                && typedText(cast.type().name()) == TypedText.UUID
+                && typedText(bound) != TypedText.UUID;
+        return becomesUuid
+                ? dialect().uuid(cast.operand(), bound)
+                : dialect().local(cast.operand(), bound, type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type);
     }
 
     /** Records that the statement tests whether a bound path exists. Its first name may be that of a table. */
@@ -534,7 +547,8 @@ public final class ExpressionBinder {
     }
 
     /** The declared type of a column of a SQL table, or null. */
-    private @Nullable String declaredType(Scalar scalar) {
+    @Nullable
+    String declaredType(Scalar scalar) {
         if (scope == null) {
             return null;
         }

@@ -87,7 +87,7 @@ public final class FunctionBinder {
         }
         if (ofCatalog != null) {
             checkCount(call, ofCatalog.signature());
-            return new Scalar.Call(ofCatalog, expressions.bindAll(call.arguments()));
+            return expressions.ofCatalog().call(ofCatalog, call.arguments());
         }
         checkCount(call, named.signature());
         if (binding.options().dialect().has(Meaning.POSTGRESQL_METADATA) && name.equalsIgnoreCase("VERSION")) {
@@ -169,7 +169,7 @@ public final class FunctionBinder {
             case MAP -> map(call);
             case NULLIF ->
                 expressions.drawnOnce(expressions.bindAll(arguments), operands -> nullIfEqual(arguments, operands));
-            case COALESCE -> expressions.common().call(function, expressions.bindAll(arguments));
+            case COALESCE -> expressions.common().call(function, arguments, expressions.bindAll(arguments));
             case REMAINDER ->
                 new Scalar.Call(
                         function,
@@ -300,7 +300,7 @@ public final class FunctionBinder {
         if (operands.isEmpty() && isOfNow(function.signature())) {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
         }
-        Scalar call = expressions.common().call(function, operands);
+        Scalar call = expressions.common().call(function, arguments, operands);
         if (function.symbol().equals("DATE_TRUNC")) {
             return expressions.dialect().widened(call, SqlType.TIMESTAMPTZ);
         }

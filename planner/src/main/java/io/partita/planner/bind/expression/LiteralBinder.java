@@ -46,9 +46,10 @@ final class LiteralBinder {
         if (SpelledTimes.readsClock(literal.text())) {
             return Conversions.castOf(new Scalar.Constant(AttributeValue.of(literal.text())), type);
         }
+        String text =
+                expressions.dialect().ignoresOffset(type) ? SpelledTimes.withoutOffset(literal.text()) : literal.text();
         try {
-            return new Scalar.Constant(
-                    AttributeValue.of(StoredTimeText.convert(SpelledTimes.inIso(literal.text()), type)), type);
+            return new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(SpelledTimes.inIso(text), type)), type);
         } catch (QueryException refused) {
             throw BindingRefusals.at(refused, literal.position());
         }

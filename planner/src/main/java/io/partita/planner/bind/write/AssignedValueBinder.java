@@ -82,7 +82,7 @@ final class AssignedValueBinder {
         if (value instanceof Scalar.Missing) {
             throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());
         } else if (value.isConstant()) {
-            return new WritePlan.Given(value);
+            return new WritePlan.Given(expressions.dialect().local(expression, value, column.literalType()));
         }
         AttributePaths paths = AttributePaths.of(List.of(value));
         if (paths.isWhole()) {
@@ -121,8 +121,9 @@ final class AssignedValueBinder {
                 && expression instanceof FunctionCall function
                 && call.function() == ScalarFunctions.COALESCE
                 && function.arguments().size() == call.operands().size()
+                && !(column.hasLabels() && expressions.binding().has(Meaning.CHECKED_TEXT))
                 && call.operands().stream().noneMatch(expressions.types()::holdsJson)) {
-            // Beside JSON, the text of a literal decides how it is read, so it stays in the plan.
+            // Beside JSON or an enum, the text of a literal decides how it is read, so it stays in the plan.
             return lifted(call, function.arguments());
         }
         return bound;

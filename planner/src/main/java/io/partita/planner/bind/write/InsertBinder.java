@@ -257,6 +257,7 @@ public final class InsertBinder {
                     .assigned(values.bindValue(row.get(i)), rules.of(name).type());
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
+            value = values.dialect().local(row.get(i), value, rules.of(name).literalType());
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
             operands.add(asShown(
                     name,

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement.InsertQuery;
@@ -22,6 +23,7 @@ import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
@@ -110,7 +112,7 @@ final class InsertQueryBinder {
     /** A column that its own INSERT left out is NULL in SQL and MISSING in the item. Its copy must not become a default. */
     private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
         List<String> attributes = attributes(query.columns(), star);
-        expectInstants(source.query().body(), attributes);
+        expectValues(source.query().body(), attributes);
         WritePlan.Put each = each(attributes, query.columns(), put.defaults().without(attributes));
         return new WritePlan.PutEach(
                 each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());
@@ -128,19 +130,26 @@ final class InsertQueryBinder {
                 put.returned());
     }
 
-    /** Notes the parameters that the query passes straight into TIMESTAMPTZ columns. */
-    private void expectInstants(Query.QueryBody body, List<String> attributes) {
+    /** Checks the literals that the query passes straight into columns, and notes such parameters of TIMESTAMPTZ columns. */
+    private void expectValues(Query.QueryBody body, List<String> attributes) {
         if (body instanceof Query.SetOperation both) {
-            expectInstants(both.left(), attributes);
-            expectInstants(both.right(), attributes);
+            expectValues(both.left(), attributes);
+            expectValues(both.right(), attributes);
         } else if (body instanceof Query.Select select && select.items().size() == attributes.size()) {
             for (int place = 0; place < attributes.size(); place++) {
-                String attribute = attributes.get(place);
-                if (select.items().get(place) instanceof Query.Output output
-                        && put.table().holdsInstants(attribute)) {
-                    binding.parameters().expect(output.expression(), SqlType.TIMESTAMPTZ, attribute);
+                if (select.items().get(place) instanceof Query.Output output) {
+                    expectValue(output.expression(), attributes.get(place));
                 }
             }
+        }
+    }
+
+    private void expectValue(Expression value, String attribute) {
+        if (put.table().holdsInstants(attribute)) {
+            binding.parameters().expect(value, SqlType.TIMESTAMPTZ, attribute);
+        } else if (value instanceof Expression.StringLiteral && binding.has(Meaning.CHECKED_TEXT)) {
+            AssignedValueBinder.tryLiteral(
+                    value, ColumnRules.of(put.table().definition()).of(attribute), binding);
         }
     }
 

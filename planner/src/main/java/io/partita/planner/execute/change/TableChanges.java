@@ -153,6 +153,23 @@ public final class TableChanges {
         return violations;
     }
 
+    /** Fails if a row would break a check or a column's rule after a change. It writes nothing, and does not hold the table. */
+    public void rehearse(Plan.ChangingTable plan) {
+        SqlTable before = plan.before();
+        SqlTable target = context.imagine(plan.after(), before.description().created());
+        RowConversion conversion = new RowConversion(plan.rows(), target, context);
+        try (ChangeLease lease = new ChangeLease(context, before, false)) {
+            RowAudit audit = new RowAudit(context, lease, target, List.of(), plan.rows(), (rule, violation) -> {
+                throw violation;
+            });
+            context.forEachPage(
+                    before,
+                    "checking " + before.name(),
+                    lease,
+                    rows -> audit.accept(rows.stream().map(conversion::convert).toList()));
+        }
+    }
+
     /**
      * Changes a table. If another client has changed it since the plan was made, this fails, and the statement is planned again.
      *

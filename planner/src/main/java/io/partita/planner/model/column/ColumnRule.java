@@ -101,6 +101,11 @@ public final class ColumnRule {
         return isJson ? SqlType.JSON : type;
     }
 
+    /** As {@link #type}, but LOCAL_TIMESTAMP for a timestamp without a zone in a SQL table. */
+    public SqlType literalType() {
+        return isOfSqlTable && TypeNames.find(declared.name()) == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type();
+    }
+
     /** Whether an index finds its values by their spelling, or may do so later. */
     public boolean needsOneSpelling() {
         return isOfSqlTable || role == Role.INDEX_KEY;

@@ -22,6 +22,10 @@ public enum DialectFunction implements ScalarFunction {
     TEXT(SqlType.STRING, DialectFunction::text),
     /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
     IN_RANGE(SqlType.NUMBER, DialectFunction::inRange),
+    /** The one spelling of a UUID, or an error if the operand is none. */
+    CHECKED_UUID(SqlType.STRING, DialectFunction::uuid),
+    /** The text of a date or a time without its offset. */
+    WITHOUT_OFFSET(SqlType.STRING, DialectFunction::withoutOffset),
     /** A timestamp, or an array of them, as JSON spells it. The second operand names its type. */
     JSON_TIME(SqlType.ANY, DialectFunction::jsonTime);
 
@@ -63,6 +67,22 @@ public enum DialectFunction implements ScalarFunction {
         return value;
     }
 
+    private static @Nullable AttributeValue uuid(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return Truth.isKnown(value)
+                        && Conversions.convert(value, SqlType.STRING, arguments)
+                                instanceof AttributeValue.StringValue text
+                ? TypedText.UUID.read(text.value())
+                : value;
+    }
+
+    private static @Nullable AttributeValue withoutOffset(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return value instanceof AttributeValue.StringValue text
+                ? AttributeValue.of(SpelledTimes.withoutOffset(text.value()))
+                : value;
+    }
+
     private static @Nullable AttributeValue jsonTime(List<Scalar> operands, Row row, Arguments arguments) {
         SqlType type = SqlType.valueOf(Conversions.name(operands.get(1)));
         return Spread.map(
@@ -78,7 +98,7 @@ public enum DialectFunction implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == IN_RANGE || this == JSON_TIME;
+        return this == IN_RANGE || this == JSON_TIME || this == WITHOUT_OFFSET;
     }
 
     @Override

@@ -24,6 +24,8 @@ public final class SpelledTimes {
                     "(?<day>\\d\\d?)[ -](?<month>[a-z]{3,9})[ -](?<year>\\d{4})")
             .map(date -> Pattern.compile(date + TIME, Pattern.CASE_INSENSITIVE))
             .toList();
+    private static final Pattern LOCAL_WITH_OFFSET =
+            Pattern.compile("([\\d-]{10} |[\\dT -]{0,11}\\d\\d:[\\d:.]{2,15} ?)(?:Z|[+-][\\d:]{2,8})");
     private static final List<String> DAYS = List.of("yesterday", "today", "tomorrow");
 
     private SpelledTimes() {}
@@ -61,6 +63,12 @@ public final class SpelledTimes {
                 .map(date -> date.group("year") + "-" + month(date.group("month")) + "-" + date.group("day")
                         + Objects.requireNonNullElse(date.group("time"), ""))
                 .orElse(text);
+    }
+
+    /** PostgreSQL's driver adds an offset to dates and local times, and the server ignores it. */
+    public static String withoutOffset(String text) {
+        Matcher local = LOCAL_WITH_OFFSET.matcher(text);
+        return local.matches() ? local.group(1).strip() : text;
     }
 
     private static String month(String written) {

@@ -13,6 +13,10 @@ public enum Meaning {
     INTEGER_OVERFLOW,
     /** A date that is shifted by an interval, or truncated, is a timestamp. */
     DATES_WIDEN,
+    /** The offset in a literal for a date or a local time is ignored. */
+    LOCAL_LITERALS,
+    /** A cast to UUID checks its text, and a literal that stands for a label is checked even if no row takes it. */
+    CHECKED_TEXT,
     /** NOW() is the start of the transaction, and CLOCK_TIMESTAMP() reads the clock. */
     TRANSACTION_TIME,
     /** A star has the columns of USING first, and in RETURNING those of all tables. A list of names may leave out the last columns. */

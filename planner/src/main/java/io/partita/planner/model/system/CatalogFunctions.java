@@ -52,6 +52,11 @@ final class CatalogFunctions {
                                 call -> Spread.elements(call.values().get(0)).stream()
                                         .map(ValueJson::of)
                                         .collect(Collectors.joining(" "))),
+                        // The binder passes the name of the value's type.
+                        of(
+                                "PG_TYPEOF(value ANY) BIGINT",
+                                CatalogForm.REGTYPE.form(),
+                                call -> call.oid(0, CatalogForm.REGTYPE)),
                         of("PARSE_IDENT(name STRING) LIST", TEXTS, CatalogFunctions::nameParts),
                         of("PG_SIZE_PRETTY(bytes NUMBER) STRING", call -> size(call.number(0))),
                         of(
@@ -139,6 +144,8 @@ final class CatalogFunctions {
                                         .mapToLong(CatalogFunctions::totalBytes)
                                         .sum()
                                 : null),
+                // No server is a standby that replays a log.
+                of("PG_IS_IN_RECOVERY() BOOLEAN", call -> false),
                 privilege("TABLE", CatalogFunctions::isRelation),
                 privilege("ANY_COLUMN", CatalogFunctions::isRelation),
                 privilege("SCHEMA", CatalogFunctions::isSchema),

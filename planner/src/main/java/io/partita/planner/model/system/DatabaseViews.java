@@ -42,6 +42,13 @@ final class DatabaseViews {
                     .flag("rolsuper rolcreaterole rolcreatedb rolreplication rolbypassrls", name -> false)
                     .integer("rolconnlimit", name -> -1)
                     .nulls(SqlType.TIMESTAMPTZ, "rolvaliduntil"),
+            CatalogView.of("pg_user", objects -> Stream.of(objects.user()))
+                    .text("usename", name -> name)
+                    .bigint("usesysid", name -> Oids.USER)
+                    .flag("usecreatedb usesuper userepl usebypassrls", name -> false)
+                    .text("passwd", name -> "********")
+                    .nulls(SqlType.TIMESTAMPTZ, "valuntil")
+                    .nulls(SqlType.LIST, "useconfig"),
             CatalogView.of(
                             "pg_timezone_names",
                             objects -> ZoneId.getAvailableZoneIds().stream().sorted())

@@ -35,7 +35,10 @@ record RandomDocuments(Choices choices) {
             "b",
             List.of("TRUE", "n > 0"),
             "time",
-            List.of("'2024-05-17 10:00:00.5+02'::timestamptz", "'2024-05-17 10:00'::timestamp"),
+            List.of(
+                    "'2024-05-17 10:00:00.5+02'::timestamptz",
+                    "'2024-05-17 10:00'::timestamp",
+                    "'2024-05-17 10:00-03'::timestamp"),
             "path",
             List.of("'{a}'", "'{0}'", "'{a,0}'", "'{b,-1}'", "'{1,a}'", "'{5}'"));
 
@@ -120,11 +123,16 @@ record RandomDocuments(Choices choices) {
                     "$ts::text",
                     "$m::text",
                     "($ts)[$n]",
+                    "($n * 2.50)::text",
+                    "$n::numeric(8, 2)::text",
+                    "$time::text",
                     "jsonb_typeof($j)",
                     "jsonb_pretty($j)",
                     "array_to_string($ns, ',')"),
             "b",
             List.of(
+                    "$t || '%' LIKE '_\\%'",
+                    "$t::char(3) = 'a  '",
                     "$j @> $j",
                     "$j @> $document",
                     "$j <@ $j",

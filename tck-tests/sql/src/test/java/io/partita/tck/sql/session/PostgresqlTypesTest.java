@@ -1,0 +1,161 @@
+package io.partita.tck.sql.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.jdbc.PartitaStatement;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.StringJoiner;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How the dialect postgresql reads literals, and checks, names and changes types. */
+class PostgresqlTypesTest {
+    private final String url = "jdbc:partita:mem:" + UUID.randomUUID();
+    private final Connection connection;
+
+    PostgresqlTypesTest() throws SQLException {
+        connection = DriverManager.getConnection(url + "?dialect=postgresql");
+        run("""
+                SET TIME ZONE 'UTC'; CREATE TYPE mood AS ENUM ('sad', 'ok');
+                CREATE TABLE days (id INT PRIMARY KEY, m mood, ms mood[], n SMALLINT, d DATE, t TIME, s TIMESTAMP, z TIMESTAMP(3) WITH TIME ZONE);
+                INSERT INTO days VALUES (1, 'ok', NULL, 20000, '2024-05-17 +02', '09:30:00+02', '2024-05-17 09:30+02', '2024-05-17 09:30+02')""");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        connection.close();
+    }
+
+    /** Returns the cells of all queries of a script. */
+    private String run(String script) throws SQLException {
+        StringJoiner cells = new StringJoiner(", ");
+        for (String text : script.split(";", -1)) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.execute(text) ? statement.getResultSet() : null) {
+                while (rows != null && rows.next()) {
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        cells.add(rows.getString(column));
+                    }
+                }
+            }
+        }
+        return cells.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            SELECT COALESCE(m, 'sad'), COALESCE(m::text, 'bad'), COALESCE(ms, '{sad}') FROM days | ok, ok, {sad}
+            SELECT CASE 'x' WHEN 'y' THEN m ELSE 'sad' END FROM days | sad
+            SELECT 'ABCDEF00000040008000000000000001'::uuid, NULL::uuid | abcdef00-0000-4000-8000-000000000001, null
+            SELECT md5(m::text)::uuid FROM days | 444bcb3a-3fcf-8389-296c-49467f27e1d6
+            SELECT cardinality(ARRAY[md5('a')]::uuid[]), cardinality('{}'::uuid[]) | 1, 0
+            SELECT d, t, s, z FROM days | 2024-05-17, 09:30:00, 2024-05-17 09:30:00, 2024-05-17 07:30:00+00
+            SELECT '2024-05-17 +02'::date, '09:30:00+02'::time, '2024-05-17 09:30-03:30'::timestamp | 2024-05-17, 09:30:00, 2024-05-17 09:30:00
+            SELECT DATE '2024-05-17 +02', TIME '09:30:00+02' | 2024-05-17, 09:30:00
+            SELECT '2024-05-17 09:30+02'::timestamp(3) with time zone | 2024-05-17 07:30:00+00
+            SELECT id FROM days WHERE z = TIMESTAMPTZ '2024-05-17 09:30+02' AND z = TIMESTAMP WITH TIME ZONE '2024-05-17 09:30+02' | 1
+            SELECT id FROM days WHERE d IN ('2024-05-17 -11') AND t BETWEEN '09:00+05' AND '10:00+05' AND z = '2024-05-17 08:30+01' | 1
+            SELECT id FROM days WHERE s = '2024-05-17 09:30'; SELECT id FROM days WHERE s = '2024-05-17 09:30+07' | 1, 1
+            UPDATE days SET t = '01:00'; UPDATE days SET t = '02:00+07'; SELECT t FROM days | 02:00:00
+            UPDATE days SET s = '2024-05-17 10:00+02', z = '2024-05-17 10:00+02' RETURNING s, z | 2024-05-17 10:00:00, 2024-05-17 08:00:00+00
+            CREATE TABLE feasts (d DATE PRIMARY KEY); INSERT INTO feasts VALUES ('2024-05-17 +02'); DELETE FROM feasts WHERE d = '2024-05-17 -02' RETURNING d | 2024-05-17
+            SELECT n + 20000, n::int + n, n - n FROM days | 40000, 40000, 0
+            SELECT n - n, SUM(n) + SUM(n) FROM days GROUP BY n - n ORDER BY n - n | 0, 40000
+            SELECT n + n FROM (SELECT n FROM days UNION SELECT id FROM days) u ORDER BY 1 | 2, 40000
+            SELECT pg_typeof(id), pg_typeof(m), pg_typeof(ms), pg_typeof(n), pg_typeof(z) FROM days | integer, mood, mood[], smallint, timestamp with time zone
+            SELECT pg_typeof(1 + 1), pg_typeof(1.5), pg_typeof(ARRAY[1]), pg_typeof('a'::varchar(3)) | integer, numeric, integer[], character varying
+            SELECT pg_typeof(COUNT(*))::text FROM days WHERE pg_typeof(d) = 'date'::regtype | bigint
+            SELECT COUNT(*) FROM pg_user WHERE usename = CURRENT_USER AND NOT pg_is_in_recovery() | 1
+            UPDATE partita.public.days SET n = 2; SELECT partita.public.days.n FROM "partita"."public"."days" | 2
+            CREATE VIEW partita.public.ids AS SELECT id FROM partita.public.days; ALTER TABLE days RENAME TO nights; SELECT * FROM ids | 1
+            SELECT table_name FROM partita.information_schema.tables WHERE table_schema = 'public' | days
+            """)
+    void answers(String script, String cells) throws SQLException {
+        assertThat(run(script)).isEqualTo(cells);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            SELECT n + n FROM days | out of the range of SMALLINT
+            SELECT (n - 1::int2) * 2::smallint FROM days | out of the range of SMALLINT
+            SELECT m::text::uuid FROM days | a UUID has 32 hexadecimal digits
+            UPDATE days SET m = COALESCE(m, 'sad');UPDATE days SET m = COALESCE(m, 'bad') | has no label 'bad'
+            """)
+    void refusals(String script, String cause) {
+        assertThatThrownBy(() -> run(script)).hasMessageContaining(cause);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT COALESCE(m, 'bad') FROM days",
+                "SELECT CASE WHEN id = 1 THEN m ELSE 'bad' END FROM days",
+                "SELECT CASE id WHEN 2 THEN 'bad' ELSE m END FROM days",
+                "SELECT NULLIF(m, 'bad') FROM days",
+                "SELECT GREATEST('bad', m) FROM days WHERE id = 2",
+                "SELECT 'bad'::uuid",
+                "INSERT INTO days (id, m) SELECT id + 1, 'bad' FROM days",
+                "INSERT INTO days SELECT 2, m FROM days UNION ALL SELECT 3, 'bad'"
+            })
+    void aBadLiteralIsRefusedAtItsPosition(String text) throws SQLException {
+        assertThatThrownBy(() -> run(text)).hasMessageContaining("column " + (text.indexOf("'bad'") + 1) + ":");
+        assertThat(run("SELECT id FROM days")).isEqualTo("1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT n FROM visits WHERE d = '2024-05-17' AND s = '2024-05-17 09:30'",
+                "SELECT n FROM visits WHERE d IN ('2024-05-17', '2024-05-18') AND s > '2024-05-17 09:30'",
+                "SELECT n FROM visits WHERE d = '2024-05-17' AND s BETWEEN '2024-05-17' AND '2024-05-18' ORDER BY s",
+                "SELECT n FROM visits WHERE n = 1 AND s > '2024-01-01'"
+            })
+    void keysServeTimesAsInTheDialectSql(String query) throws SQLException {
+        run("CREATE TABLE visits (d DATE, s TIMESTAMP, n INT, PRIMARY KEY (d, s));"
+                + "CREATE INDEX late ON visits (n) WHERE s > '2024-01-01'");
+        try (Connection sql = DriverManager.getConnection(url + "?consistentReads=true")) {
+            assertThat(plan(connection, query)).isEqualTo(plan(sql, query));
+        }
+    }
+
+    private static String plan(Connection connection, String query) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(query);
+            return statement.unwrap(PartitaStatement.class).plan();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ADD CHECK (VALUE < 5)", "SET NOT NULL"})
+    void aRefusedChangeOfADomainChangesNoTable(String change) throws SQLException {
+        run("""
+                CREATE DOMAIN score AS INT; CREATE TABLE early (n score); CREATE TABLE late (n score);
+                INSERT INTO late VALUES (9), (NULL)""");
+        assertThatThrownBy(() -> run("ALTER DOMAIN score " + change)).hasMessageContaining("\"late\"");
+        run("INSERT INTO early VALUES (9), (NULL); DELETE FROM early; UPDATE late SET n = 1; ALTER DOMAIN score "
+                + change);
+        assertThatThrownBy(() -> run("INSERT INTO late VALUES (9), (NULL)")).isInstanceOf(SQLException.class);
+    }
+
+    @Test
+    void aRefusedLabelChangesNoTableAndNoView() throws SQLException {
+        run("""
+                CREATE TABLE late (m mood PRIMARY KEY CHECK (length(m::text) < 5)); INSERT INTO late VALUES ('ok');
+                CREATE VIEW good AS SELECT COALESCE(m, 'ok') AS m FROM days WHERE m = 'ok'""");
+        assertThatThrownBy(() -> run("ALTER TYPE mood RENAME VALUE 'ok' TO 'splendid'"))
+                .hasMessageContaining("\"late\"");
+        assertThat(
+                        run(
+                                "SELECT m FROM good; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; SELECT m FROM good; SELECT m FROM late"))
+                .isEqualTo("ok, fine, fine");
+    }
+}
