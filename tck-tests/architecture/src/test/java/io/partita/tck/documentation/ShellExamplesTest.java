@@ -95,6 +95,7 @@ class ShellExamplesTest {
         int first = FreePorts.consecutive(3);
         return script.replaceAll("\\b8000\\b", String.valueOf(first))
                 .replaceAll("\\b8001\\b", String.valueOf(first + 1))
+                .replaceAll("\\b5432\\b", String.valueOf(FreePorts.one()))
                 .replaceAll("\\b9100\\b", String.valueOf(FreePorts.consecutive(3)));
     }
 
