@@ -31,6 +31,9 @@ final class GoldenReplay {
                         scenario.define(block);
                     } else if (block.is("data")) {
                         scenario.load(block);
+                    } else if (block.statement().equals("COMMIT")) {
+                        // A commit ends its transaction even if it fails.
+                        scenario.ask(block, block.statement());
                     } else if (!block.has(Report.ERROR)) {
                         if (!Scenario.options(block).containsValue("partiql")
                                 && property.check(scenario, block, softly)) {
