@@ -39,7 +39,7 @@ class FailoverTest {
                 history = load.stop();
                 System.out.println("FailoverTest: " + load.summary());
             }
-            Map<String, Long> end = FinalState.read(cluster.urlFrom(0), true);
+            Map<String, Long> end = FinalState.read(cluster.patientUrlOfAll(), true);
             assertThat(new HistoryCheck(history, end).violations()).isEmpty();
         }
         pauses.sort(null);

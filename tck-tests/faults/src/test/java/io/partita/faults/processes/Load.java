@@ -26,7 +26,7 @@ final class Load implements AutoCloseable {
 
     /** Makes what the clients use, and starts them. */
     Load(ProcessCluster cluster, int count, long seed) throws SQLException {
-        prepare(cluster.urlFrom(0));
+        prepare(cluster.patientUrlOfAll());
         for (int i = 0; i < count; i++) {
             int first = i % cluster.size();
             // The first of each know of one process only, and find the others by it.

@@ -152,6 +152,11 @@ final class ProcessCluster implements AutoCloseable {
         return address(order) + "&findRouters=false";
     }
 
+    /** The address of all processes with the default time limits, for the work before and after the faults. */
+    String patientUrlOfAll() {
+        return patientUrlOfOnly(IntStream.range(0, size()).toArray());
+    }
+
     /** The address for the driver of one process, with the default time limits. */
     String patientUrl(int node) {
         return "jdbc:partita://127.0.0.1:" + (ports.get(node) + 2);

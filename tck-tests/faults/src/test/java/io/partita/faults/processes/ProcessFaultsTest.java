@@ -91,11 +91,11 @@ class ProcessFaultsTest {
             transactions.check();
             System.out.println("  " + load.summary());
         }
-        Map<String, Long> end = FinalState.read(cluster.urlFrom(0), true);
+        Map<String, Long> end = FinalState.read(cluster.patientUrlOfAll(), true);
         assertThat(new HistoryCheck(history, end).violations()).isEmpty();
         awaitIndex(cluster, end);
         for (int node = 0; node < count; node++) {
-            assertThat(FinalState.read(cluster.url(node), false))
+            assertThat(FinalState.read(cluster.patientUrlOfOnly(node), false))
                     .as("what process " + node + " has itself")
                     .isEqualTo(end);
         }
@@ -103,9 +103,9 @@ class ProcessFaultsTest {
 
     private static void awaitIndex(ProcessCluster cluster, Map<String, Long> items) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        Map<String, Long> indexed = FinalState.readIndex(cluster.urlFrom(0));
+        Map<String, Long> indexed = FinalState.readIndex(cluster.patientUrlOfAll());
         while (!indexed.equals(items) && System.nanoTime() < deadline) {
-            indexed = FinalState.readIndex(cluster.urlFrom(0));
+            indexed = FinalState.readIndex(cluster.patientUrlOfAll());
         }
         assertThat(indexed).as("what the index has").isEqualTo(items);
     }

@@ -120,7 +120,7 @@ class RollingRestartTest {
                 .isNotEmpty()
                 .filteredOn(request -> request.outcome() != Outcome.DONE)
                 .isEmpty();
-        Map<String, Long> end = FinalState.read(cluster.urlFrom(0), true);
+        Map<String, Long> end = FinalState.read(cluster.patientUrlOfAll(), true);
         assertThat(new HistoryCheck(history, end).violations()).isEmpty();
     }
 

@@ -35,7 +35,7 @@ final class TransactionLoad implements AutoCloseable {
     TransactionLoad(ProcessCluster cluster, long seed, boolean hasSnapshots) throws SQLException {
         this.cluster = cluster;
         this.hasSnapshots = hasSnapshots;
-        try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
+        try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE lists (id STRING PARTITION KEY, kind STRING, INDEX by_kind (kind))");
             statement.execute(JdbcSchemaClient.TABLE);
@@ -115,7 +115,7 @@ final class TransactionLoad implements AutoCloseable {
     void check() throws SQLException {
         stopped = true;
         ends.forEach(CompletableFuture::join);
-        try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0))) {
+        try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll())) {
             JdbcTransactionClient reader = new JdbcTransactionClient(connection, history, 0, hasSnapshots);
             long deadline = System.nanoTime() + PATIENCE.toNanos();
             Map<String, List<Integer>> last = reader.readAll();
