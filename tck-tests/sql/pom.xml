@@ -22,6 +22,8 @@
     <excluded.psql>psql</excluded.psql>
     <excluded.clients>clients</excluded.clients>
     <golden.turns>true</golden.turns>
+    <!-- This module ends the build, and most of its tests use one thread. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

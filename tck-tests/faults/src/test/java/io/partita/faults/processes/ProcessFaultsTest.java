@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three and five real processes under load, to which one fault happens after the other. The order of faults follows from a seed
@@ -47,10 +45,20 @@ class ProcessFaultsTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 5})
+    @Test
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
-    void nothingIsLostOrDoneTwiceOrOld(int count) throws Exception {
+    void withThreeNodes() throws Exception {
+        nothingIsLostOrDoneTwiceOrOld(3);
+    }
+
+    @Test
+    @Tag("extended")
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void withFiveNodes() throws Exception {
+        nothingIsLostOrDoneTwiceOrOld(5);
+    }
+
+    private void nothingIsLostOrDoneTwiceOrOld(int count) throws Exception {
         long seed = Seeds.fresh();
         List<Fault> faults = new ArrayList<>(Arrays.asList(Fault.values()));
         try (ProcessCluster cluster = new ProcessCluster(directory, count, SPLITS)) {
