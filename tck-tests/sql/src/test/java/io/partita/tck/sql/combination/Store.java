@@ -4,7 +4,6 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.tck.sql.golden.Home;
 import io.partita.tck.sql.golden.ServerHome;
 import java.nio.file.Path;
-import java.util.UUID;
 
 /** How a client reaches its database. */
 enum Store {
@@ -13,7 +12,7 @@ enum Store {
     SESSION;
 
     Home inMemory() {
-        return this != EMBEDDED ? served(new ServerHome()) : Home.at("jdbc:partita:mem:" + UUID.randomUUID());
+        return this != EMBEDDED ? served(new ServerHome()) : new MemoryHome();
     }
 
     private Home served(ServerHome server) {
