@@ -40,8 +40,16 @@ record DumpedSchema(
                 .map(name -> requireReadable(catalog.settled(catalog.table(name), false, options)))
                 .toList();
         DumpedSequences sequences = new DumpedSequences(catalog.sequences().all(), tables);
-        List<String> before = new ArrayList<>(types(catalog, tables));
+        List<String> before = new ArrayList<>();
         List<String> after = new ArrayList<>();
+        for (UserType type : types(catalog, tables)) {
+            if (type instanceof Domain domain) {
+                before.add(domain(domain));
+                after.addAll(checks(domain, hasRows));
+            } else {
+                before.add(enumType((EnumType) type));
+            }
+        }
         List<String> constraints = new ArrayList<>();
         List<String> replicas = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
@@ -96,13 +104,11 @@ record DumpedSchema(
     }
 
     /** A restored table may have the only copy of a type. */
-    private static List<String> types(SqlCatalog catalog, List<SqlTable> tables) {
+    private static List<UserType> types(SqlCatalog catalog, List<SqlTable> tables) {
         Map<String, UserType> types = new TreeMap<>(catalog.types().all());
         tables.forEach(table ->
                 table.rules().declarations().types().values().forEach(type -> types.putIfAbsent(type.name(), type)));
-        return types.values().stream()
-                .map(type -> type instanceof Domain domain ? domain(domain) : enumType((EnumType) type))
-                .toList();
+        return List.copyOf(types.values());
     }
 
     private static String enumType(EnumType type) {
@@ -112,13 +118,18 @@ record DumpedSchema(
 
     private static String domain(Domain domain) {
         DeclaredType base = DeclaredType.of(domain.base());
-        StringBuilder text = new StringBuilder("CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS "
-                        + DefinitionText.exactType(base, base.shown()))
-                .append(domain.isRequired() ? " NOT NULL" : "")
-                .append(domain.byDefault() == null ? "" : " DEFAULT " + domain.byDefault());
-        new TreeMap<>(domain.checks())
-                .forEach((name, condition) ->
-                        text.append(" CONSTRAINT " + RuleText.ofName(name) + " CHECK (" + condition + ")"));
-        return text.toString();
+        return "CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS " + DefinitionText.exactType(base, base.shown())
+                + (domain.isRequired() ? " NOT NULL" : "")
+                + (domain.byDefault() == null ? "" : " DEFAULT " + domain.byDefault());
+    }
+
+    /** They follow the rows, as the checks of tables do, because a stored row may break them. */
+    private static List<String> checks(Domain domain, boolean hasRows) {
+        return new TreeMap<>(domain.checks())
+                .entrySet().stream()
+                        .map(check -> "ALTER DOMAIN " + TypeName.quoted(domain.name()) + " ADD CONSTRAINT "
+                                + RuleText.ofName(check.getKey()) + " CHECK (" + check.getValue() + ")"
+                                + (hasRows ? " NOT VALID" : ""))
+                        .toList();
     }
 }

@@ -1,7 +1,9 @@
 -- dialect: sql
 -- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE
 
-CREATE DOMAIN "percent" AS INT NOT NULL DEFAULT 5 CONSTRAINT percent_check CHECK (value BETWEEN 0 AND 100) CONSTRAINT percent_check1 CHECK (value <> 13);
+CREATE DOMAIN "percent" AS INT NOT NULL DEFAULT 5;
+
+CREATE DOMAIN "positive" AS INT;
 
 CREATE DOMAIN "scores" AS /* postgresql */ INT[];
 
@@ -31,6 +33,12 @@ lines; --" TEXT,
     item INT,
     row INT,
     PRIMARY KEY ("a""b")
+);
+
+CREATE TABLE debts (
+    id INT,
+    amount "positive",
+    PRIMARY KEY (id)
 );
 
 CREATE TABLE documents (
@@ -97,6 +105,9 @@ INSERT /*+ STORED */ INTO "Odd-name.1" ("a""b", "two
 lines; --", "select", default, check, key, index, date, item, row) VALUES
 ('''); DROP TABLE people; --', E'a\r\n\\.\n\\q\t\u001b''', E'back\\slash $$ /* ? 日本 😀\u0001', 1, 2, 3, 4, NULL, 5, 6);
 
+INSERT /*+ STORED */ INTO debts (id, amount) VALUES
+(1, -1);
+
 INSERT /*+ STORED */ INTO documents VALUE [
 {'pk': 'a', 'sk': X'01', 'total': 1, 'binaries': <<X'01', X'02'>>, 'bytes': X'', 'empty': '', 'g': -0.5, 'map': {E'a\nb': {}, 'list': [[1], NULL, ['a'], {'z': <<1>>}], 'none': [], 'null': X'6e756c6c'}, 'nothing': NULL, 'numbers': <<-9.9999999999999999999999999999999999999E+125, 0, 1E-130, 100>>, 'texts': <<'', 'a''b', 'b'>>, 'yes': TRUE},
 {'pk': 'c', 'sk': X'01', 'total': 'no number'},
@@ -134,6 +145,12 @@ SELECT SETVAL('people_id_seq', 8);
 SELECT SETVAL('spent', 1);
 
 -- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.
+
+ALTER DOMAIN "percent" ADD CONSTRAINT percent_check CHECK (value BETWEEN 0 AND 100) NOT VALID;
+
+ALTER DOMAIN "percent" ADD CONSTRAINT percent_check1 CHECK (value <> 13) NOT VALID;
+
+ALTER DOMAIN "positive" ADD CONSTRAINT positive_check CHECK (value > 0) NOT VALID;
 
 ALTER TABLE people ADD CONSTRAINT people_mail_key UNIQUE (mail);
 

@@ -1,6 +1,10 @@
 -- Every kind of definition and value. The second part runs in the dialect postgresql, and the third in partiql.
 CREATE TYPE "year" AS ENUM ('it''s', E'two\nlines', 'a');
 CREATE DOMAIN percent AS INT NOT NULL DEFAULT 5 CHECK (VALUE BETWEEN 0 AND 100) CHECK (VALUE <> 13);
+CREATE DOMAIN positive AS INT;
+CREATE TABLE debts (id INT PRIMARY KEY, amount positive);
+INSERT INTO debts VALUES (1, -1);
+ALTER DOMAIN positive ADD CHECK (VALUE > 0) NOT VALID;
 CREATE SEQUENCE down INCREMENT BY -2;
 CREATE SEQUENCE "it's ""round""" MINVALUE 2 MAXVALUE 3 CYCLE;
 CREATE SEQUENCE spent MAXVALUE 1;

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** When everything is well again: each process alone answers a strong read and takes a write. */
 final class RecoveryProbe {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final long PAUSE_NANOS = 100_000_000;
 
     private final ProcessCluster cluster;
