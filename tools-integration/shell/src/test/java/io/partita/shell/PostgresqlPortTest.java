@@ -1,5 +1,10 @@
 package io.partita.shell;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.partita.engine.remote.doctored.AmazonImitation;
+import java.sql.ResultSet;
+import java.sql.Statement;
+import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,19 +40,10 @@ class PostgresqlPortTest {
 
     @Test
     void aGatewayServesADirectoryAndClosesItWhenItIsStopped(@TempDir Path data) throws Exception {
-        Process gateway = new ProcessBuilder(ProcessTest.command("gateway", data.toString(), "--no-auth", "--port=0"))
-                .redirectErrorStream(true)
-                .start();
-        try {
-            String greeting = gateway.inputReader(UTF_8)
-                    .lines()
-                    .filter(line -> line.contains("psql"))
-                    .findFirst()
-                    .orElseThrow();
-            try (Connection client = connect(Integer.parseInt(greeting.replaceFirst(".* -p (\\d+).*", "$1")))) {
-                client.createStatement().execute("CREATE TABLE notes (body TEXT); INSERT INTO notes VALUES ('kept')");
-            }
-        } finally {
+        Process gateway = gateway(data.toString(), "--no-auth");
+        try (Connection client = connect(port(greeting(gateway)))) {
+ client.createStatement().execute("CREATE TABLE notes (body TEXT); INSERT INTO notes VALUES ('kept')");
+ } finally {
             gateway.destroy();
             gateway.waitFor();
         }
@@ -57,8 +53,59 @@ class PostgresqlPortTest {
         }
     }
 
-    static Connection connect(int port) throws SQLException {
+    @Test
+    void aGatewayBeforeAmazonJoinsItsTablesAndBoundsTheBill() throws Exception {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, true);
+                Connection owner = DriverManager.getConnection(amazon.url());
+                Statement setup = owner.createStatement()) {
+            setup.execute("CREATE TABLE towns (id STRING PARTITION KEY)");
+            setup.execute("INSERT INTO towns VALUE {'id': 'Basel', 'near': 'Bern'}");
+            setup.execute("INSERT INTO towns VALUE {'id': 'Bern', 'facts': {'bears': 3}}");
+            Process gateway = gateway("dynamodb://" + amazon.address(), "--property=region=us-east-1");
+            try {
+                String greeting = greeting(gateway);
+                assertThat(greeting).contains("may read 1000000 units an hour");
+                try (Connection client = connect(port(greeting)); Statement statement = client.createStatement()) {
+                    assertThat(value(statement, "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near WHERE a.id = 'Basel'")).isEqualTo("3");
+                    assertThat(value(statement, "SELECT data_type FROM information_schema.columns WHERE column_name = 'facts'")).isEqualTo("jsonb");
+                    assertThatThrownBy(() -> statement.execute("SET partita.maxReadUnits = 0"))
+                            .hasMessageContainingAll("is 100000 here", "--allow-loosening");
+                }
+            } finally {
+                gateway.destroy();
+                gateway.waitFor();
+            }
+        }
+    }
+
+    private static Process gateway(String database, String option) throws IOException {
+        return new ProcessBuilder(ProcessTest.command("gateway", database, option, "--port=0")).redirectErrorStream(true).start();
+    }
+
+    /** The output up to the line that tells how to connect. */
+    private static String greeting(Process gateway) throws IOException {
+        StringBuilder output = new StringBuilder();
+        while (output.indexOf("psql") < 0) {
+            String line = gateway.inputReader(UTF_8).readLine();
+            assertThat(line).as("the gateway has ended: %s", output).isNotNull();
+            output.append(line).append(' ');
+        }
+        return output.toString();
+    }
+
+    private static int port(String greeting) {
+        return Integer.parseInt(greeting.replaceFirst(".* -p (\\d+).*", "$1"));
+    }
+
+    private static String value(Statement statement, String query) throws SQLException {
+        try (ResultSet rows = statement.executeQuery(query)) {
+            assertThat(rows.next()).as(query).isTrue();
+            return rows.getString(1);
+        }
+    }
+
+static Connection connect(int port) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/partita?connectTimeout=120&sslmode=disable", "anna", "");
+                "jdbc:postgresql://127.0.0.1:" + port + "/partita?connectTimeout=120&sslmode=disable", "anna", "secret");
     }
 }

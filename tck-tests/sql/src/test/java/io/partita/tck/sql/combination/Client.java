@@ -1,5 +1,6 @@
 package io.partita.tck.sql.combination;
 
+import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
@@ -34,6 +35,7 @@ final class Client implements AutoCloseable {
     private String url;
     private Connection connection;
     private @Nullable Connection other;
+ private @Nullable GatewayClient gateway;
     private String mark = "";
 
     /** Opens the database. Commands may write into the directory {@code files}. */
@@ -61,7 +63,8 @@ final class Client implements AutoCloseable {
         return switch (verb) {
             case "connect" -> connect(rest.replace("$first", firstProperties));
             case "other" -> Outcome.of(other(), rest);
-            case "batch" -> batch(rest.split(" for ", 2));
+            case "pg" -> gateway().execute(rest);
+case "batch" -> batch(rest.split(" for ", 2));
             case "mark" -> mark();
             case "metadata" -> metadata(rest.split(" ", 2));
             case "partita" -> command(rest);
@@ -102,7 +105,11 @@ final class Client implements AutoCloseable {
         return other;
     }
 
-    /** Notes a millisecond that is later than all writes so far, and earlier than all that follow. */
+    private GatewayClient gateway() throws IOException, SQLException {
+ if (gateway == null) { gateway = new GatewayClient(url); }
+ return gateway; }
+
+/** Notes a millisecond that is later than all writes so far, and earlier than all that follow. */
     private Outcome mark() throws Exception {
         long millis = System.currentTimeMillis() + 1;
         mark = "TIMESTAMP WITH TIME ZONE '" + Instant.ofEpochMilli(millis) + "'";
@@ -153,8 +160,8 @@ final class Client implements AutoCloseable {
     }
 
     @Override
-    public void close() throws SQLException {
-        try {
+    public void close() throws IOException, SQLException { try {
+ if (gateway != null) { gateway.close(); }
             if (other != null) {
                 other.close();
             }
