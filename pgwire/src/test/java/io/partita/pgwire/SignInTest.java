@@ -1,6 +1,5 @@
 package io.partita.pgwire;
 
-import java.time.Duration;
 import static io.partita.pgwire.ServedPorts.connect;
 import static io.partita.pgwire.ServedPorts.run;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,6 +25,7 @@ import java.security.SecureRandom;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -124,27 +124,31 @@ class SignInTest {
     @ValueSource(booleans = {false, true})
     void aTemporaryKeyNeedsItsTokenAndEnds(boolean isGateway) throws Exception {
         KeyRecord current = new KeyMaker(random).temporary(Instant.now(), Duration.ofHours(1));
-        KeyRecord expired = new KeyMaker(random).temporary(Instant.now().minus(Duration.ofHours(2)), Duration.ofHours(1));
+        KeyRecord expired =
+                new KeyMaker(random).temporary(Instant.now().minus(Duration.ofHours(2)), Duration.ofHours(1));
         Identities unused = file.change(all -> all.addKey("reader", current).addKey("reader", expired));
         assertThat(identities.refresh()).isTrue();
         PostgresqlListener listener = ports.listen(entrance(isGateway));
 
         try (Connection limited = connect(listener, "", current.id(), password(current, current))) {
-            assertThat(run(limited, "SELECT 1", "CREATE TABLE notes (id INT PRIMARY KEY)")).isEqualTo("1 !42501");
+            assertThat(run(limited, "SELECT 1", "CREATE TABLE notes (id INT PRIMARY KEY)"))
+                    .isEqualTo("1 !42501");
         }
         assertThat(List.of(
-                refusal(listener, "", current.id(), current.secret()),
-                refusal(listener, "", current.id(), password(current, expired)),
-                refusal(listener, "", expired.id(), password(expired, expired))))
-            .extracting(SQLException::getSQLState).containsOnly("28P01");
-        assertThat(ports.log()).doesNotContain(current.secret(), current.session().token());
+                        refusal(listener, "", current.id(), current.secret()),
+                        refusal(listener, "", current.id(), password(current, expired)),
+                        refusal(listener, "", expired.id(), password(expired, expired))))
+                .extracting(SQLException::getSQLState)
+                .containsOnly("28P01");
+        assertThat(ports.log())
+                .doesNotContain(current.secret(), current.session().token());
     }
 
     private static String password(KeyRecord ofSecret, KeyRecord ofToken) {
         return ofSecret.secret() + ":" + ofToken.session().token();
     }
 
-@Test
+    @Test
     void aCertificateMakesTlsRequired() throws Exception {
         TestCertificate certificate = new TestCertificate(directory, "server");
         Path chain = Files.writeString(directory.resolve("chain.pem"), certificate.certificate());

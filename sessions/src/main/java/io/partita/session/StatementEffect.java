@@ -1,8 +1,6 @@
 package io.partita.session;
 
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.plan.RowTree;
 
 /** What a statement does, as far as a session has to know. */
 public enum StatementEffect {
@@ -16,21 +14,12 @@ public enum StatementEffect {
 
     public static StatementEffect of(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
-            return follows(reading.root()) ? FOLLOWS : READS;
+            return reading.accesses().followsChanges() ? FOLLOWS : READS;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() ? of(explaining.plan()) : READS;
         } else if (plan instanceof Plan.Showing || plan instanceof Plan.Describing) {
             return READS;
         }
         return plan instanceof Plan.Defining ? DEFINES : WRITES;
-    }
-
-    private static boolean follows(RowNode node) {
-        for (RowNode input : RowTree.inputs(node)) {
-            if (follows(input)) {
-                return true;
-            }
-        }
-        return node instanceof RowNode.Changes changes && changes.source().follows();
     }
 }

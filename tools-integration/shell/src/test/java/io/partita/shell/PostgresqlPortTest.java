@@ -1,17 +1,17 @@
 package io.partita.shell;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.partita.engine.remote.doctored.AmazonImitation;
-import java.sql.ResultSet;
-import java.sql.Statement;
-import java.io.IOException;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.remote.doctored.AmazonImitation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +42,8 @@ class PostgresqlPortTest {
     void aGatewayServesADirectoryAndClosesItWhenItIsStopped(@TempDir Path data) throws Exception {
         Process gateway = gateway(data.toString(), "--no-auth");
         try (Connection client = connect(port(greeting(gateway)))) {
- client.createStatement().execute("CREATE TABLE notes (body TEXT); INSERT INTO notes VALUES ('kept')");
- } finally {
+            client.createStatement().execute("CREATE TABLE notes (body TEXT); INSERT INTO notes VALUES ('kept')");
+        } finally {
             gateway.destroy();
             gateway.waitFor();
         }
@@ -65,9 +65,17 @@ class PostgresqlPortTest {
             try {
                 String greeting = greeting(gateway);
                 assertThat(greeting).contains("may read 1000000 units an hour");
-                try (Connection client = connect(port(greeting)); Statement statement = client.createStatement()) {
-                    assertThat(value(statement, "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near WHERE a.id = 'Basel'")).isEqualTo("3");
-                    assertThat(value(statement, "SELECT data_type FROM information_schema.columns WHERE column_name = 'facts'")).isEqualTo("jsonb");
+                try (Connection client = connect(port(greeting));
+                        Statement statement = client.createStatement()) {
+                    assertThat(
+                                    value(
+                                            statement,
+                                            "SELECT b.facts ->> 'bears' FROM towns a JOIN towns b ON b.id = a.near WHERE a.id = 'Basel'"))
+                            .isEqualTo("3");
+                    assertThat(value(
+                                    statement,
+                                    "SELECT data_type FROM information_schema.columns WHERE column_name = 'facts'"))
+                            .isEqualTo("jsonb");
                     assertThatThrownBy(() -> statement.execute("SET partita.maxReadUnits = 0"))
                             .hasMessageContainingAll("is 100000 here", "--allow-loosening");
                 }
@@ -79,7 +87,9 @@ class PostgresqlPortTest {
     }
 
     private static Process gateway(String database, String option) throws IOException {
-        return new ProcessBuilder(ProcessTest.command("gateway", database, option, "--port=0")).redirectErrorStream(true).start();
+        return new ProcessBuilder(ProcessTest.command("gateway", database, option, "--port=0"))
+                .redirectErrorStream(true)
+                .start();
     }
 
     /** The output up to the line that tells how to connect. */
@@ -104,8 +114,10 @@ class PostgresqlPortTest {
         }
     }
 
-static Connection connect(int port) throws SQLException {
+    static Connection connect(int port) throws SQLException {
         return DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + port + "/partita?connectTimeout=120&sslmode=disable", "anna", "secret");
+                "jdbc:postgresql://127.0.0.1:" + port + "/partita?connectTimeout=120&sslmode=disable",
+                "anna",
+                "secret");
     }
 }

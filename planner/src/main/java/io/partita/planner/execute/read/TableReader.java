@@ -103,6 +103,8 @@ public final class TableReader {
                     && !isOfOtherSegment(access)
                     && ((range.reach() != Reach.EQUALITY && !keepsOrder)
                             || !context.store().capabilities().isEmbedded());
+        } else if (access.path() instanceof KeyLookup || access.path() instanceof BatchKeyLookup) {
+            return false;
         }
         // An item collection is mostly small, so only a network makes up for the preparation.
         Capabilities store = context.store().capabilities();

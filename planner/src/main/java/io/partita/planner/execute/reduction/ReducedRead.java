@@ -23,7 +23,6 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.InstantSource;
@@ -65,17 +64,19 @@ public final class ReducedRead implements PageWork {
 
     /** The read of a summary of all rows of a node, or null if the node needs more than a page at a time. */
     public static @Nullable ReducedRead of(RowNode node, PagePlan.Summary summary, ReadContext context) {
-        List<RowNode> nodes = new ArrayList<>();
-        List<RowStep> steps = new ArrayList<>();
         RowNode below = node;
-        for (RowStep step = step(below); step != null; step = step(below)) {
-            nodes.add(0, below);
-            steps.add(0, step);
-            below = RowTree.inputs(below).get(0);
+        for (RowNode input = inputOfStep(below); input != null; input = inputOfStep(below)) {
+            below = input;
         }
         boolean keepsOrder = summary instanceof PagePlan.AllRows || summary instanceof PagePlan.DistinctRows;
         if (!(below instanceof RowNode.Access leaf) || !TableReader.takesWork(leaf.access(), context, keepsOrder)) {
             return null;
+        }
+        List<RowNode> nodes = new ArrayList<>();
+        List<RowStep> steps = new ArrayList<>();
+        for (RowNode each = node; !(each instanceof RowNode.Access); each = inputOfStep(each)) {
+            nodes.add(0, each);
+            steps.add(0, step(each));
         }
         nodes.add(0, leaf);
         Scalar remainder = leaf.access().remainder();
@@ -88,13 +89,23 @@ public final class ReducedRead implements PageWork {
                 : null;
     }
 
-    private static @Nullable RowStep step(RowNode node) {
+    /** The input of a node that works on one row at a time, or null for any other node. */
+    private static @Nullable RowNode inputOfStep(RowNode node) {
+        if (node instanceof RowNode.Compute compute) {
+            return compute.input();
+        } else if (node instanceof RowNode.Project project) {
+            return project.input();
+        }
+        return node instanceof RowNode.Qualify qualify ? qualify.input() : null;
+    }
+
+    private static RowStep step(RowNode node) {
         if (node instanceof RowNode.Compute compute) {
             return new Computing(compute.outputs());
         } else if (node instanceof RowNode.Project project) {
             return new Computing(project.outputs());
         }
-        return node instanceof RowNode.Qualify qualify ? new Keeping(qualify.predicate()) : null;
+        return new Keeping(((RowNode.Qualify) node).predicate());
     }
 
     /** Whether it drops rows. */

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -245,12 +246,14 @@ public record Arguments(
     /**
      * The same for one batch of a join.
      *
+     * @param rows the distinct keys
      * @param width values in a key
      */
     public Arguments withKeys(List<List<AttributeValue>> rows, int width) {
         List<AttributeValue> longer = new ArrayList<>(batch);
         for (int i = 0; i < width; i++) {
-            Set<AttributeValue> distinct = new LinkedHashSet<>();
+            // The keys are distinct, so only a part of a wider key can repeat.
+            Collection<AttributeValue> distinct = width == 1 ? new ArrayList<>(rows.size()) : new LinkedHashSet<>();
             for (List<AttributeValue> row : rows) {
                 distinct.add(row.get(i));
             }

@@ -33,12 +33,12 @@ public record ColumnRange(List<List<Scalar>> equal, List<End> lows, List<End> hi
     public record End(List<Cut> cuts) {}
 
     public Reach reach() {
-        if (!equal.isEmpty() && !equal.get(0).contains(NULL)) {
-            return Reach.EQUALITY;
+        for (int column = 0; column < equal.size(); column++) {
+            if (!equal.get(column).contains(NULL)) {
+                return column == 0 ? Reach.EQUALITY : Reach.BOUNDED;
+            }
         }
-        boolean isBounded =
-                (!lows.isEmpty() && !highs.isEmpty()) || equal.stream().anyMatch(values -> !values.contains(NULL));
-        return isBounded ? Reach.BOUNDED : Reach.OPEN;
+        return lows.isEmpty() || highs.isEmpty() ? Reach.OPEN : Reach.BOUNDED;
     }
 
     /** How many leading columns have values, none of them NULL. */

@@ -12,9 +12,15 @@ import java.util.Set;
  * The table accesses of a plan. Every execution needs them, so they are collected once.
  *
  * @param isSingle whether there is one access, which does not run again for each row of another input
+ * @param followsChanges whether the plan waits for the changes of a table without end
  * @param indexes by the name of each table that is read, those of its indexes that are read
  */
-public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasScan, Map<String, Set<String>> indexes) {
+public record PlanAccesses(
+        List<TableAccess> all,
+        boolean isSingle,
+        boolean hasScan,
+        boolean followsChanges,
+        Map<String, Set<String>> indexes) {
     public PlanAccesses {
         all = List.copyOf(all);
     }
@@ -26,6 +32,7 @@ public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasS
                 all,
                 all.size() == 1 && isReadOnce(root),
                 all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan),
+                follows(root),
                 indexes(all));
     }
 
@@ -35,7 +42,11 @@ public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasS
                 .flatMap(query -> query.accesses().all().stream())
                 .toList();
         return new PlanAccesses(
-                all, false, queries.stream().anyMatch(query -> query.accesses().hasScan()), indexes(all));
+                all,
+                false,
+                queries.stream().anyMatch(query -> query.accesses().hasScan()),
+                queries.stream().anyMatch(query -> query.accesses().followsChanges()),
+                indexes(all));
     }
 
     private static Map<String, Set<String>> indexes(List<TableAccess> accesses) {
@@ -49,6 +60,11 @@ public record PlanAccesses(List<TableAccess> all, boolean isSingle, boolean hasS
             }
         }
         return Collections.unmodifiableMap(indexes);
+    }
+
+    private static boolean follows(RowNode node) {
+        return (node instanceof RowNode.Changes changes && changes.source().follows())
+                || RowTree.inputs(node).stream().anyMatch(PlanAccesses::follows);
     }
 
     private static boolean isReadOnce(RowNode node) {

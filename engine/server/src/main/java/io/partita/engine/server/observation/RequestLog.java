@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.protocol.Observer;
+import io.partita.engine.server.protocol.RequestId;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.InstantSource;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -36,7 +38,7 @@ public final class RequestLog implements Observer {
         try (JsonGenerator json = FACTORY.createGenerator(line)) {
             json.writeStartObject();
             json.writeStringField("time", clock.instant().toString());
-            json.writeStringField("request", exchange.requestId());
+            json.writeStringField("request", Objects.requireNonNullElseGet(exchange.requestId(), RequestId::next));
             json.writeStringField("peer", exchange.peer().getAddress().getHostAddress());
             json.writeStringField("user", exchange.caller());
             json.writeStringField("operation", exchange.operation());

@@ -14,6 +14,7 @@ public interface Observer {
     /**
      * A request and what came of it.
      *
+     * @param requestId as its answer names it, or null for a call of a session, which gets no such answer
      * @param operation as the request names it, or empty if it names none that there is
      * @param caller who asked, or empty if they were not known
      * @param requestBytes of the body
@@ -21,7 +22,7 @@ public interface Observer {
      * @param failure why it failed, or null if it did not
      */
     record Exchange(
-            String requestId,
+            @Nullable String requestId,
             InetSocketAddress peer,
             String operation,
             String caller,

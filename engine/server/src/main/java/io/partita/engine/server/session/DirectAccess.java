@@ -18,6 +18,9 @@ import io.partita.engine.server.item.LeadingKey;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
+import io.partita.engine.server.policy.Permissions;
+import io.partita.engine.server.session.StandingRights.Grounds;
+import io.partita.engine.server.session.StandingRights.Right;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -31,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * Says which calls the policies of a user allow by their action, table and partition keys alone. It refuses nothing: where a policy
  * asks for another fact, the operation of the protocol has to decide.
  */
-record DirectAccess(SessionEntrance.Tables tables, Permission permission) {
+record DirectAccess(SessionEntrance.Tables tables, Permission permission, StandingRights standing) {
     static final String TRANSACTION = "TransactWriteItems";
 
     boolean allows(GetRequest get) {
@@ -110,24 +113,45 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission) {
             @Nullable String index,
             Supplier<List<AttributeValue>> partitions,
             boolean inTransaction) {
-        AtomicBoolean lacksFact = new AtomicBoolean();
+        Right right = new Right(action, table, index, inTransaction);
         try {
-            permission.check(Access.of(action, tables.resources().of(table, index), key -> {
-                if (key == ConditionKey.ENCLOSING_OPERATION) {
-                    return inTransaction ? List.of(TRANSACTION) : null;
-                }
-                List<AttributeValue> known = key == ConditionKey.LEADING_KEYS ? partitions.get() : List.of();
-                if (known.isEmpty()) {
-                    lacksFact.set(true);
-                    return null;
-                }
-                return known.stream().map(LeadingKey::text).distinct().toList();
-            }));
             tables.states().checkUsable(table);
-            return !lacksFact.get();
+            Grounds grounds = grounds(table);
+            return (grounds != null && standing.stands(right, grounds)) || decide(right, grounds, partitions);
         } catch (ServiceException refused) {
             return false;
         }
+    }
+
+    /** Null if a decision cannot be kept. The rights on guards depend on other tables too. */
+    private @Nullable Grounds grounds(String table) {
+        Permissions user = permission.ofUser();
+        TableDefinition definition = user == null || GuardOwners.isGuardTable(table)
+                ? null
+                : tables.store().knownDefinition(table);
+        return definition == null ? null : new Grounds(user, definition);
+    }
+
+    /** @throws ServiceException if the policies refuse */
+    private boolean decide(Right right, @Nullable Grounds grounds, Supplier<List<AttributeValue>> partitions) {
+        AtomicBoolean asksForFact = new AtomicBoolean();
+        AtomicBoolean lacksFact = new AtomicBoolean();
+        permission.check(Access.of(right.action(), tables.resources().of(right.table(), right.index()), key -> {
+            if (key == ConditionKey.ENCLOSING_OPERATION) {
+                return right.inTransaction() ? List.of(TRANSACTION) : null;
+            }
+            asksForFact.set(true);
+            List<AttributeValue> known = key == ConditionKey.LEADING_KEYS ? partitions.get() : List.of();
+            if (known.isEmpty()) {
+                lacksFact.set(true);
+                return null;
+            }
+            return known.stream().map(LeadingKey::text).distinct().toList();
+        }));
+        if (grounds != null && !asksForFact.get() && grounds.areSameAs(grounds(right.table()))) {
+            standing.keep(right, grounds);
+        }
+        return !lacksFact.get();
     }
 
     static Action action(WriteRequest write) {

@@ -27,7 +27,6 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.Observer;
-import io.partita.engine.server.protocol.RequestId;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
@@ -62,6 +61,7 @@ final class SessionStore extends ForwardingStore {
     private final Origin origin;
     private final BooleanSupplier isFenced;
     private final boolean isSingleServer;
+    private final StandingRights rights = new StandingRights();
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
 
     /** Who makes the calls, and who is told of them. */
@@ -218,7 +218,7 @@ final class SessionStore extends ForwardingStore {
         } catch (ServiceException revoked) {
             return asRequest.get();
         }
-        if (isAllowed.test(new DirectAccess(tables, caller.permission()))) {
+        if (isAllowed.test(new DirectAccess(tables, caller.permission(), rights))) {
             long began = System.nanoTime();
             try {
                 T answer = direct.get();
@@ -245,12 +245,6 @@ final class SessionStore extends ForwardingStore {
             String operation, Authentication.Caller caller, long began, @Nullable ServiceException failure) {
         origin.observer()
                 .answered(new Observer.Exchange(
-                        RequestId.next(),
-                        origin.peer(),
-                        operation,
-                        caller.name(),
-                        0,
-                        System.nanoTime() - began,
-                        failure));
+                        null, origin.peer(), operation, caller.name(), 0, System.nanoTime() - began, failure));
     }
 }

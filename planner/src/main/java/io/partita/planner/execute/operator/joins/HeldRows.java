@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 final class HeldRows {
     private final JoinSides sides;
     private final MemoryBound memory;
-    private final Map<TupleKey, Chain> byKey = new HashMap<>();
-    private final List<Held> all = new ArrayList<>();
+    private Map<TupleKey, Chain> byKey = new HashMap<>();
+    private List<Held> all = new ArrayList<>();
 
     HeldRows(JoinSides sides, MemoryBound memory) {
         this.sides = sides;
@@ -105,6 +105,12 @@ final class HeldRows {
     Held first(TupleKey key) {
         Chain chain = byKey.get(key);
         return chain == null ? null : chain.first;
+    }
+
+    /** Frees all rows. No more can be added. */
+    void clear() {
+        byKey = Map.of();
+        all = List.of();
     }
 
     boolean isEmpty() {

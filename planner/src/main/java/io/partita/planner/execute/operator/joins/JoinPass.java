@@ -29,7 +29,7 @@ final class JoinPass implements Cursor<Row> {
     private final Overflow laterLeft;
     private final Overflow laterRight;
     private final TupleKey key;
-    private HeldRows right;
+    private final HeldRows right;
     private Cursor<Row> left = Cursor.empty();
 
     /** The left row that is being paired, or null between two. */
@@ -116,7 +116,7 @@ final class JoinPass implements Cursor<Row> {
     /** Frees the memory after the last row, and returns the parts that remain to be joined. */
     List<Integer> end() {
         left.close();
-        right = new HeldRows(sides, memory);
+        right.clear();
         rest = Collections.emptyIterator();
         memory.release();
         laterLeft.flush();

@@ -1,11 +1,11 @@
 package io.partita.tck.sql.combination;
 
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.golden.Home;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ final class Client implements AutoCloseable {
     private String url;
     private Connection connection;
     private @Nullable Connection other;
- private @Nullable GatewayClient gateway;
+    private @Nullable GatewayClient gateway;
     private String mark = "";
 
     /** Opens the database. Commands may write into the directory {@code files}. */
@@ -64,7 +64,7 @@ final class Client implements AutoCloseable {
             case "connect" -> connect(rest.replace("$first", firstProperties));
             case "other" -> Outcome.of(other(), rest);
             case "pg" -> gateway().execute(rest);
-case "batch" -> batch(rest.split(" for ", 2));
+            case "batch" -> batch(rest.split(" for ", 2));
             case "mark" -> mark();
             case "metadata" -> metadata(rest.split(" ", 2));
             case "partita" -> command(rest);
@@ -106,10 +106,13 @@ case "batch" -> batch(rest.split(" for ", 2));
     }
 
     private GatewayClient gateway() throws IOException, SQLException {
- if (gateway == null) { gateway = new GatewayClient(url); }
- return gateway; }
+        if (gateway == null) {
+            gateway = new GatewayClient(url);
+        }
+        return gateway;
+    }
 
-/** Notes a millisecond that is later than all writes so far, and earlier than all that follow. */
+    /** Notes a millisecond that is later than all writes so far, and earlier than all that follow. */
     private Outcome mark() throws Exception {
         long millis = System.currentTimeMillis() + 1;
         mark = "TIMESTAMP WITH TIME ZONE '" + Instant.ofEpochMilli(millis) + "'";
@@ -160,8 +163,11 @@ case "batch" -> batch(rest.split(" for ", 2));
     }
 
     @Override
-    public void close() throws IOException, SQLException { try {
- if (gateway != null) { gateway.close(); }
+    public void close() throws IOException, SQLException {
+        try {
+            if (gateway != null) {
+                gateway.close();
+            }
             if (other != null) {
                 other.close();
             }

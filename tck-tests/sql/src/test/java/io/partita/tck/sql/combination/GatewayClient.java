@@ -25,9 +25,13 @@ final class GatewayClient implements AutoCloseable {
         entrance = new GatewayEntrance(url, Map.of(), false, 8);
         listener = PostgresqlListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new PostgresqlListener.Options(entrance, new CostRules(false, 0, "--", System::nanoTime), null, PATIENT));
+                new PostgresqlListener.Options(
+                        entrance, new CostRules(false, 0, "--", System::nanoTime), null, PATIENT));
         connection = DriverManager.getConnection(
-                "jdbc:postgresql://127.0.0.1:" + listener.address().getPort() + "/any?connectTimeout=120&sslmode=disable", "anna", "");
+                "jdbc:postgresql://127.0.0.1:" + listener.address().getPort()
+                        + "/any?connectTimeout=120&sslmode=disable",
+                "anna",
+                "");
     }
 
     Outcome execute(String sql) {
@@ -36,7 +40,8 @@ final class GatewayClient implements AutoCloseable {
 
     @Override
     public void close() throws IOException, SQLException {
-        try (entrance; listener) {
+        try (entrance;
+                listener) {
             connection.close();
         }
     }
