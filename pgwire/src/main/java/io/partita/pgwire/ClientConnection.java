@@ -18,6 +18,7 @@ import io.partita.session.service.WatchedSession;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -182,7 +183,8 @@ final class ClientConnection implements WatchedSession {
 
     @Override
     public void disconnected() {
-        end(WireError.SHUTDOWN.of("the connection was closed"));
+        // The thread of the connection may be about to send an earlier reason.
+        end(Objects.requireNonNullElse(reasonToEnd, WireError.SHUTDOWN.of("the connection was closed")));
         socket.close();
     }
 }
