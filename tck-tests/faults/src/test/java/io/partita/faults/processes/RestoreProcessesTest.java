@@ -23,6 +23,7 @@ import io.partita.jdbc.open.StoreLease;
 import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -72,16 +73,16 @@ class RestoreProcessesTest {
         ExecutorService threads = Executors.newCachedThreadPool();
         try (ProcessCluster cluster = new ProcessCluster(directory, 3, options)) {
             cluster.start();
-            try (StoreLease lease = SharedStores.OF_THIS_JVM.lease(
-                    ConnectionUrl.parse(cluster.urlFrom(0), new Properties()).target())) {
-                ItemStore store = lease.items();
+            try (StoreLease patient = lease(cluster.patientUrlOfAll());
+                    StoreLease impatient = lease(cluster.urlFrom(0))) {
+                ItemStore store = patient.items();
                 patiently(() -> store.createTable(Teller.DEFINITION.withSettings(
                         TableSettings.DEFAULT.withStream(StreamSettings.of(StreamView.NEW_AND_OLD_IMAGES)))));
                 store.backups().keepHistory(Teller.TABLE, 1);
                 long first =
                         TimedNames.micros(store.backups().window(Teller.TABLE).earliest());
                 List<Future<?>> working = new ArrayList<>();
-                tellers.forEach(teller -> working.add(threads.submit(() -> work(teller, store))));
+                tellers.forEach(teller -> working.add(threads.submit(() -> work(teller, impatient.items()))));
                 for (int kills = 0; kills < KILLS || !hasSplitAndMoved(store); kills++) {
                     for (int enough = steps.get() + 1_500;
                             steps.get() < enough && working.stream().noneMatch(Future::isDone); ) {
@@ -113,6 +114,11 @@ class RestoreProcessesTest {
             isStopped = true;
             threads.shutdownNow();
         }
+    }
+
+    private static StoreLease lease(String url) throws SQLException {
+        return SharedStores.OF_THIS_JVM.lease(
+                ConnectionUrl.parse(url, new Properties()).target());
     }
 
     private static void killLeader(ProcessCluster cluster) throws IOException, InterruptedException {

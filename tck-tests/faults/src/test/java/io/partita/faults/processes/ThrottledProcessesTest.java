@@ -54,7 +54,7 @@ class ThrottledProcessesTest {
                 assertThat(rate).isCloseTo(UNITS, Percentage.withPercentage(30));
                 written += admitted;
             }
-            try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
+            try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll());
                     Statement statement = connection.createStatement()) {
                 assertThat(first(statement, "SELECT /*+ SCAN(allow) */ COUNT(*) FROM items"))
                         .as("a refused write has written nothing")

@@ -53,7 +53,7 @@ final class TransactionLoad implements AutoCloseable {
 
     /** Makes room for another load. */
     static void dropTables(ProcessCluster cluster) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(cluster.urlFrom(0));
+        try (Connection connection = DriverManager.getConnection(cluster.patientUrlOfAll());
                 Statement statement = connection.createStatement()) {
             for (String table : List.of("lists", "shapes", "filler", "accounts")) {
                 statement.execute("DROP TABLE " + table);
