@@ -98,5 +98,18 @@
         <simulation.seeds>500</simulation.seeds>
       </properties>
     </profile>
+    <profile>
+      <!-- The dependency only orders the build. Nodes that share their cores with the SQL tests start slowly and miss heartbeats. -->
+      <id>faults-last</id>
+      <dependencies>
+        <dependency>
+          <groupId>io.partita</groupId>
+          <artifactId>partita-tck-sql</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>
