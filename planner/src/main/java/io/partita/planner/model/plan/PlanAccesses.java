@@ -63,8 +63,12 @@ public record PlanAccesses(
     }
 
     private static boolean follows(RowNode node) {
-        return (node instanceof RowNode.Changes changes && changes.source().follows())
-                || RowTree.inputs(node).stream().anyMatch(PlanAccesses::follows);
+        for (RowNode input : RowTree.inputs(node)) {
+            if (follows(input)) {
+                return true;
+            }
+        }
+        return node instanceof RowNode.Changes changes && changes.source().follows();
     }
 
     private static boolean isReadOnce(RowNode node) {
