@@ -48,11 +48,17 @@ public final class DirectConnection implements AutoCloseable {
 
     /** Connects to a workspace of this process, which has the table prefix of the settings. */
     public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings) {
-        return new DirectConnection(new SessionConnection(
+        DirectConnection direct = new DirectConnection(new SessionConnection(
                 new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
                 StoreLease.of(workspace, settings.text(ConnectionProperty.TABLE_PREFIX)),
                 workspace.engine(),
                 System::nanoTime));
+        // Its client has no way to resolve a commit, so only a network between this process and the items needs a
+        // token.
+        if (!workspace.store().capabilities().mayLoseAnswers()) {
+            direct.transactions.forgoTokens();
+        }
+        return direct;
     }
 
     /** The same connection, to end its transactions and to change its properties. */

@@ -189,7 +189,7 @@ final class SessionConnection extends TransactedConnection {
 
     /** The settings that differ from the defaults of SHOW. */
     private Map<String, String> shownSettings() {
-        Map<String, String> shown = new HashMap<>(ofProtocol);
+        Map<String, String> shown = new HashMap<>();
         Duration lockTime = options.transactions().lockTimeout();
         Duration statementTime = transactions().statementTimeout(settings.number(ConnectionProperty.QUERY_TIMEOUT));
         if (!lockTime.equals(TransactionOptions.DEFAULT.lockTimeout())) {
@@ -207,6 +207,10 @@ final class SessionConnection extends TransactedConnection {
         if (refusesWrites()) {
             shown.put("transaction_read_only", "on");
         }
+        if (shown.isEmpty()) {
+            return ofProtocol;
+        }
+        ofProtocol.forEach(shown::putIfAbsent);
         return shown;
     }
 

@@ -57,6 +57,7 @@ final class SessionTransactions {
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean autoCommit = true;
+    private volatile boolean needsTokens = true;
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
@@ -408,6 +409,11 @@ final class SessionTransactions {
 
     // ---- ending ----
 
+    /** Says that no commit will be sent again or resolved. */
+    void forgoTokens() {
+        needsTokens = false;
+    }
+
     /** Commits what there is to commit. Whatever comes of it, the transaction is over. */
     void commit() throws SQLException {
         lock.lock();
@@ -424,7 +430,9 @@ final class SessionTransactions {
             localZone = null;
             lockTimeout.endTransaction();
             statementTimeout.endTransaction();
-            if (ending != null) {
+            if (ending != null && !needsTokens && ending.transaction() instanceof LocalTransaction local) {
+                local.commitWithoutToken(options);
+            } else if (ending != null) {
                 SessionCommit commit =
                         ending.transaction().end(UUID.randomUUID().toString());
                 if (commit != null) {

@@ -10,6 +10,7 @@ import io.partita.planner.execute.transaction.Savepoint;
 import io.partita.planner.execute.transaction.Transaction;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +74,14 @@ public final class LocalTransaction implements SessionTransaction {
     public @Nullable LocalCommit end(String token) {
         Commit commit = transaction.end(token);
         return commit == null ? null : new LocalCommit(engine, commit);
+    }
+
+    /** Ends and commits it for a client that cannot ask for the outcome later. It fails as {@link QueryEngine#send} does. */
+    public void commitWithoutToken(SessionOptions options) {
+        Commit commit = transaction.end(null);
+        if (commit != null) {
+            engine.send(commit, options);
+        }
     }
 
     public int savepoints() {

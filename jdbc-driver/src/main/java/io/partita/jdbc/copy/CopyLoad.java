@@ -95,7 +95,9 @@ public final class CopyLoad {
                 List<@Nullable AttributeValue> entry = values(fields, parameters);
                 check(entry, rules, arguments);
                 entry.add(AttributeValue.of(reader.line()));
-                heapBytes += entry.stream().mapToLong(HeapSize::of).sum();
+                for (AttributeValue value : entry) {
+                    heapBytes += HeapSize.of(value);
+                }
                 rows.add(entry);
                 if (rows.size() % PROGRESS_ROWS == 0) {
                     execution.checkRunning();

@@ -9,9 +9,9 @@ import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.RowCursor;
 import io.partita.planner.model.catalog.SqlTable;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The keys of the rows that a COPY has committed so far, by which a failed one deletes them again. */
@@ -43,9 +43,11 @@ final class LoadedKeys implements AutoCloseable {
                 try (RowCursor key = returned.rows()) {
                     while (key.next()) {
                         rows++;
-                        keys.add(IntStream.range(0, key.columns().size())
-                                .mapToObj(key::value)
-                                .toList());
+                        @Nullable
+                        AttributeValue[] values =
+                                new AttributeValue[key.columns().size()];
+                        Arrays.setAll(values, key::value);
+                        keys.add(Arrays.asList(values));
                     }
                 }
             } else if (result instanceof BatchResult.Failed failed) {

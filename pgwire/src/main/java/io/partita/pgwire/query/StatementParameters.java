@@ -42,7 +42,7 @@ final class StatementParameters {
 
     StatementParameters(@Nullable PreparedQuery query, List<Integer> oids, DescribedTypes described) {
         this.uses = query == null ? List.of() : query.parameters();
-        if (uses.stream().anyMatch(ParameterDescription::spreads)) {
+        if (!uses.isEmpty() && uses.stream().anyMatch(ParameterDescription::spreads)) {
             QUANTIFIED
                     .matcher(query.source().text())
                     .results()

@@ -455,7 +455,7 @@ public final class PlanExecutor {
         if (written.items() == 0 && !WriteExecutor.isSingle(plan.write())) {
             OutdatedPlans.checkWithoutWrites(plan.write().table());
         }
-        catalog.wrote(plan.write().table().name(), written.items());
+        catalog.wrote(plan.write().table().name(), plan.write().growth(written.items()));
         Returned returned = plan.write().returned();
         return returned == null
                 ? new Outcome.Count(written.items())

@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 
 /** The rows of RETURNING. */
 final class ReturnedRows {
@@ -33,14 +32,14 @@ final class ReturnedRows {
         boolean isStar = returned.outputs().isEmpty();
         List<ColumnDescription> columns = isStar ? columns(images, returned.image(), table) : returned.columns();
         Columns outputs = new Columns(isStar ? attributes(columns) : returned.outputs(), context.arguments());
-        HiddenAttributes hidden = new HiddenAttributes(columns, context.execution());
+        HiddenAttributes hidden = !isStar ? null : new HiddenAttributes(columns, context.execution());
         MemoryBound memory =
                 new MemoryBound(context.execution(), "to return the items that it has written", "return fewer columns");
         List<Row> rows = new ArrayList<>();
         try {
             for (Item held : images) {
                 ItemRow image = PackedItem.unpacked(held);
-                if (isStar) {
+                if (hidden != null) {
                     hidden.check(image.item());
                 }
                 Row row = memory.compact(outputs.of(image));
@@ -50,9 +49,10 @@ final class ReturnedRows {
         } finally {
             memory.release();
         }
-        List<Scalar> each = IntStream.range(0, columns.size())
-                .<Scalar>mapToObj(Scalar.Column::new)
-                .toList();
+        List<Scalar> each = new ArrayList<>(columns.size());
+        for (int place = 0; place < columns.size(); place++) {
+            each.add(new Scalar.Column(place));
+        }
         return new ProjectedRows(new UnpackedRows(rows.iterator()), each, context.arguments(), columns);
     }
 

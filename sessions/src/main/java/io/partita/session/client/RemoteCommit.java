@@ -23,7 +23,7 @@ record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken 
         Reply.Held held = channel.held();
         try {
             Payload.Committed committed = (Payload.Committed) exchange(options).orThrow();
-            committed.tables().forEach(table -> session.wrote(table, 1));
+            committed.tables().forEach(table -> session.wrote(table, 0));
         } catch (SessionLost lost) {
             if (held != Reply.Held.NOTHING) {
                 switch (held == Reply.Held.WORK && lost.mayHaveRun()

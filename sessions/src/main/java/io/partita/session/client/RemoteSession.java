@@ -130,7 +130,9 @@ public final class RemoteSession implements SqlSession {
             if (!isLocal && effect == StatementEffect.DEFINES) {
                 local.engine().catalog().invalidateAll();
             } else if (!isLocal && plan instanceof Plan.Writing writing) {
-                wrote(writing.write().table().name(), request.parameters().size());
+                wrote(
+                        writing.write().table().name(),
+                        writing.write().growth(request.parameters().size()));
             }
         }
     }

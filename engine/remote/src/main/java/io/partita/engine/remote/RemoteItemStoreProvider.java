@@ -12,6 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Opens stores behind endpoints; found with {@link java.util.ServiceLoader}. */
 public final class RemoteItemStoreProvider implements ItemStoreProvider, InProcessEndpoint.StoreProvider {
@@ -42,8 +43,8 @@ public final class RemoteItemStoreProvider implements ItemStoreProvider, InProce
     }
 
     @Override
-    public boolean isFenced() {
-        return WritePrecondition.current().header() != null;
+    public @Nullable String fence() {
+        return WritePrecondition.current().header();
     }
 
     /** Opens a store that waits otherwise for its tables than by default. */

@@ -83,7 +83,10 @@ public final class TransactionLocks implements AutoCloseable {
             }
             wanted.add(row);
         }
-        wanted.removeIf(undoable::contains);
+        int before = mark();
+        if (before > 0) {
+            wanted.removeIf(undoable::contains);
+        }
         Contention waiting = new Contention(pause, execution);
         try {
             Obstacle obstacle = execution.apply(() -> {
@@ -104,9 +107,17 @@ public final class TransactionLocks implements AutoCloseable {
             }
             goOnUnlocked(execution, String.valueOf(failure.getMessage()));
         }
-        return wanted.stream()
-                .filter(lock -> lock.key() != null && undoable.contains(lock))
-                .toList();
+        return rowsSince(before);
+    }
+
+    private synchronized List<Lock> rowsSince(int mark) {
+        List<Lock> rows = new ArrayList<>();
+        for (int i = mark; i < order.size(); i++) {
+            if (order.get(i).key() != null) {
+                rows.add(order.get(i));
+            }
+        }
+        return rows;
     }
 
     private void goOnUnlocked(Execution execution, String reason) {
@@ -133,8 +144,9 @@ public final class TransactionLocks implements AutoCloseable {
             return null;
         }
         List<Lock> missing = new ArrayList<>();
+        boolean holdsAny = !undoable.isEmpty() || !recorded.isEmpty();
         for (Lock lock : wanted) {
-            if (undoable.contains(lock) || recorded.contains(lock)) {
+            if (holdsAny && (undoable.contains(lock) || recorded.contains(lock))) {
                 onTaken.accept(lock);
             } else {
                 missing.add(lock);
@@ -255,10 +267,14 @@ public final class TransactionLocks implements AutoCloseable {
 
     /** Ends some of the locks that were taken after a mark, but no recorded one. */
     public void releaseSince(int mark, Predicate<Lock> which) {
-        List<Lock> ended;
+        List<Lock> ended = new ArrayList<>();
         synchronized (this) {
             List<Lock> later = order.subList(Math.min(mark, order.size()), order.size());
-            ended = later.stream().filter(which).toList();
+            for (Lock lock : later) {
+                if (which.test(lock)) {
+                    ended.add(lock);
+                }
+            }
             if (ended.isEmpty()) {
                 return;
             }

@@ -193,7 +193,7 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     /** The only conflict before a commit is sent is a table that was altered. That takes a new plan, not another attempt. */
     private @Nullable Commit end() {
         try {
-            return transaction.end(transactions.tokens().get());
+            return transaction.end(transactions.statementToken());
         } catch (QueryException refusal) {
             throw refusal.code() == QueryErrorCode.TRANSACTION_CONFLICT
                     ? QueryException.of(

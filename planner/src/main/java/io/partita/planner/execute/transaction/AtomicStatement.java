@@ -87,7 +87,7 @@ public final class AtomicStatement {
     /** Returns false if the commit has lost a race, and there is time for another attempt. */
     private boolean commit(Transaction own, Contention contention) {
         try {
-            Commit commit = own.end(transactions.tokens().get());
+            Commit commit = own.end(transactions.statementToken());
             if (commit != null) {
                 execution.addCapacity(execution.apply(() -> commit.send(transactions.store(), contention::pause)));
             }
@@ -260,14 +260,11 @@ public final class AtomicStatement {
             return false;
         }
         execution.checkRunning();
-        // A token is one more write, and only a request that crosses a network is ever repeated.
-        RequestToken token = capabilities.mayLoseAnswers()
-                ? new RequestToken(transactions.tokens().get())
-                : null;
+        String token = transactions.statementToken();
         try {
             execution.addCapacity(execution.apply(() -> writes.size() == 1
                     ? store.write(writes.get(0)).consumed()
-                    : store.commit(new TransactWriteRequest(writes, token))));
+                    : store.commit(new TransactWriteRequest(writes, token == null ? null : new RequestToken(token)))));
             return true;
         } catch (StoreException failure) {
             if (CommitFailures.isUnknown(failure)) {

@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * was done; a store without transactions does not know tokens, and gets it once.
  */
 public final class Commit {
-    private final String token;
+
     private final TransactWriteRequest request;
     private final CommitFailures failures;
     /** Whether sending it again cannot do it again. */
@@ -49,10 +50,16 @@ public final class Commit {
             UsedTables used,
             @Nullable TransactionLocks locks,
             @Nullable TransactionSnapshot snapshot,
-            String token,
+            @Nullable String token,
             Capabilities capabilities) {
         RangeReads reads = snapshot == null ? null : snapshot.reads();
-        items.forEach(item -> tables.add(item.id().table()));
+        boolean isRequired = false;
+        boolean isUnchanged = true;
+        for (TrackedItem item : items) {
+            tables.add(item.id().table());
+            isRequired |= item.required() != null;
+            isUnchanged = isUnchanged && item.isUnchanged();
+        }
         tables.forEach(used::requireUnchanged);
         List<KeySchema> schemas = new ArrayList<>(items.size());
         List<WriteRequest> writes = new ArrayList<>(items.size());
@@ -64,14 +71,14 @@ public final class Commit {
         if (locks != null) {
             writes.addAll(locks.items().endInCommit());
         }
-        this.token = token;
-        this.request = new TransactWriteRequest(writes, new RequestToken(token), reads);
+
+        this.request = new TransactWriteRequest(writes, token == null ? null : new RequestToken(token), reads);
         this.snapshot = snapshot;
         this.failures = new CommitFailures(items, schemas);
         this.isRepeatable = capabilities.transactions();
         this.locks = locks;
-        this.hasRequirements = items.stream().anyMatch(item -> item.required() != null);
-        boolean onlyReads = writes.size() == items.size() && items.stream().allMatch(TrackedItem::isUnchanged);
+        this.hasRequirements = isRequired;
+        boolean onlyReads = writes.size() == items.size() && isUnchanged;
         this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
     }
 
@@ -80,7 +87,8 @@ public final class Commit {
     }
 
     public String token() {
-        return token;
+        return Objects.requireNonNull(request.token(), "the commit has no token")
+                .text();
     }
 
     /**
@@ -94,14 +102,11 @@ public final class Commit {
         return send(store, isRepeatable ? request : null, pause);
     }
 
-    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction, and a commit within this process no token. It resolves any other itself. */
+    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction. It resolves any other commit itself. */
     Consumed sendCheaply(ItemStore store, BooleanSupplier pause) {
         boolean isOneWrite = request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
-        if (isOneWrite || !store.capabilities().mayLoseAnswers()) {
-            return send(
-                    store,
-                    isOneWrite ? null : new TransactWriteRequest(request.writes(), null, request.reads()),
-                    pause);
+        if (isOneWrite) {
+            return send(store, null, pause);
         }
         try {
             return send(store, request, pause);
@@ -172,7 +177,7 @@ public final class Commit {
      * A copy that is still on its way in the network may be done after the answer NOT_COMMITTED.
      */
     public Resolution resolve(ItemStore store) {
-        if (!isRepeatable) {
+        if (!isRepeatable || request.token() == null) {
             return Resolution.UNKNOWN;
         }
         try {

@@ -8,7 +8,9 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.session.Execution;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -25,9 +27,20 @@ final class LockingStore extends ForwardingStore {
 
     /** The locks of writes that no foreign key notices. */
     static List<Lock> locks(List<WriteRequest> writes, Function<String, KeySchema> keys) {
-        return writes.stream()
-                .map(write -> ItemId.of(keys.apply(write.table()), write).lock(LockMode.FOR_NO_KEY_UPDATE))
-                .toList();
+        List<Lock> locks = new ArrayList<>(writes.size());
+        for (WriteRequest write : writes) {
+            KeySchema key = keys.apply(write.table());
+            locks.add(
+                    drawsRowId(write, key)
+                            ? new Lock(write.table(), null, LockMode.ROW_EXCLUSIVE)
+                            : ItemId.of(key, write).lock(LockMode.FOR_NO_KEY_UPDATE));
+        }
+        return locks;
+    }
+
+    /** Whether the write of a statement adds a row to a table without a primary key. No other writer can have its key. */
+    static boolean drawsRowId(WriteRequest write, KeySchema key) {
+        return write instanceof WriteRequest.Put && key.contains(PackedKey.ROW_ID);
     }
 
     @Override

@@ -90,11 +90,16 @@ public final class MergedWrite {
     private static Set<String> changed(@Nullable Item before, @Nullable Item after) {
         Map<String, AttributeValue> old = before == null ? Map.of() : before.attributes();
         Map<String, AttributeValue> now = after == null ? Map.of() : after.attributes();
-        Set<String> changed = new TreeSet<>(old.keySet());
-        changed.addAll(now.keySet());
-        changed.removeIf(name -> {
-            AttributeValue value = old.get(name);
-            return value != null && value.equals(now.get(name));
+        Set<String> changed = new TreeSet<>();
+        old.forEach((name, value) -> {
+            if (!value.equals(now.get(name))) {
+                changed.add(name);
+            }
+        });
+        now.forEach((name, value) -> {
+            if (!old.containsKey(name)) {
+                changed.add(name);
+            }
         });
         return changed;
     }

@@ -19,7 +19,7 @@ record SeenAttributes(boolean all, Set<String> names) {
     static final SeenAttributes ALL = new SeenAttributes(true, Set.of());
 
     SeenAttributes {
-        names = Set.copyOf(names);
+        names = Set.of(names.toArray(String[]::new));
     }
 
     static SeenAttributes of(Set<String> names) {
@@ -52,10 +52,10 @@ record SeenAttributes(boolean all, Set<String> names) {
     }
 
     SeenAttributes plus(SeenAttributes others) {
-        if (contains(others)) {
-            return this;
-        } else if (isEmpty()) {
+        if (isEmpty()) {
             return others;
+        } else if (others.isEmpty() || contains(others)) {
+            return this;
         }
         Set<String> union = new HashSet<>(names);
         union.addAll(others.names);

@@ -47,7 +47,8 @@ final class StatementWrites {
     }
 
     WriteResponse write(WriteRequest request, StoredItems stored) {
-        WriteEvaluation evaluation = new WriteEvaluation(transaction.tables().current(request.table()), request);
+        TableDefinition table = transaction.tables().current(request.table());
+        WriteEvaluation evaluation = new WriteEvaluation(table, request);
         ItemId id = new ItemId(request.table(), evaluation.key());
         TrackedItem known = transaction.tracked(id);
         if (isOptimistic && !(request instanceof WriteRequest.Put) && (known == null || !known.isRead())) {
@@ -55,7 +56,7 @@ final class StatementWrites {
         } else if (known == null) {
             // The condition of a put is that there is no item.
             known = evaluation.needsItem()
-                    ? TrackedItem.read(id, isOptimistic ? null : stored.take(id))
+                    ? TrackedItem.read(id, isOptimistic || isNew(table, request) ? null : stored.take(id))
                     : TrackedItem.unread(id);
         }
 
@@ -70,6 +71,10 @@ final class StatementWrites {
         Item next = evaluation.after(now);
         transaction.track(known.written(request, evaluation, next, origin));
         return new WriteResponse(evaluation.returned(now, next), stored.takeConsumed(), WriteResponse.NO_COLLECTION);
+    }
+
+    private boolean isNew(TableDefinition table, WriteRequest write) {
+        return origin.isInsert() && LockingStore.drawsRowId(write, table.key());
     }
 
     /** Keeps an update or delete for the store to evaluate. The statement has just found its item. */
@@ -135,7 +140,7 @@ final class StatementWrites {
             WriteEvaluation evaluation = new WriteEvaluation(table, write);
             PrimaryKey key = evaluation.key();
             boolean isUnknown = transaction.tracked(new ItemId(table.name(), key)) == null;
-            return isUnknown && evaluation.needsItem() ? List.of(key) : List.of();
+            return isUnknown && evaluation.needsItem() && !isNew(table, write) ? List.of(key) : List.of();
         } catch (StoreException wrong) {
             return List.of();
         }

@@ -244,10 +244,11 @@ public final class Transaction {
     /**
      * Ends the transaction. Its locks end with the commit that is returned.
      *
-     * @param token names the request, so that it can be sent again; from 1 to 36 characters that no other request has
+     * @param token names the request, so that it can be sent again; from 1 to 36 characters that no other request has. Null if
+     *     the commit is sent once and never resolved
      * @return what is to be sent, or null if there is nothing to write or check
      */
-    public @Nullable Commit end(String token) {
+    public @Nullable Commit end(@Nullable String token) {
         statement.lock();
         try {
             checkDeferred();

@@ -4,6 +4,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,9 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
 
     /** An estimate of the heap that a kept write takes beside its item, in the transaction and in its commit. */
     private static final long WRITE_HEAP = 800;
+
+    /** A comparison for each of so many attributes is well within the limits of a condition. */
+    private static final int FEW_ATTRIBUTES = 100;
 
     /**
      * Checks the items of a transaction.
@@ -65,7 +69,7 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
 
     /** The condition of an only write was checked with the write. */
     private void checkCondition(TrackedItem item) {
-        Condition condition = item.onlyWrite() != null || isNew(item)
+        Condition condition = item.onlyWrite() != null || isNew(item) || isNarrow(item)
                 ? null
                 : MergedWrite.of(tables.used(item.id().table()), item).options().condition();
         if (condition == null) {
@@ -84,6 +88,17 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
     /** Its condition is only that it is still absent. */
     private static boolean isNew(TrackedItem item) {
         return item.before() == null && item.required() == null;
+    }
+
+    /** Whether its condition is certainly small, so that it need not be built before the commit. */
+    private static boolean isNarrow(TrackedItem item) {
+        return item.required() == null
+                && !item.seen().all()
+                && item.seen().names().size() + width(item.before()) + width(item.after()) <= FEW_ATTRIBUTES;
+    }
+
+    private static int width(@Nullable Item item) {
+        return item == null ? 0 : item.attributes().size();
     }
 
     private String text(TrackedItem item) {

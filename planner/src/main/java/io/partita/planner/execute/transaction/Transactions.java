@@ -16,6 +16,7 @@ import io.partita.planner.model.session.Isolation;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Begins the transactions of one query engine. Safe to share between threads.
@@ -32,6 +33,12 @@ public record Transactions(
 
     public Transaction begin(Isolation isolation) {
         return new Transaction(store, catalog, this::newLocks, isolation);
+    }
+
+    /** The token of a statement with auto-commit. A token is one more write, and only a request that crosses a network is ever repeated. */
+    @Nullable
+    String statementToken() {
+        return store.capabilities().mayLoseAnswers() ? tokens.get() : null;
     }
 
     private TransactionLocks newLocks() {

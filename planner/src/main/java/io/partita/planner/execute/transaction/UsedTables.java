@@ -5,11 +5,11 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The tables of a transaction, and how they were defined when it first used them. Safe to share between threads. */
@@ -44,10 +44,12 @@ final class UsedTables {
             return known;
         }
         TableDescription description = catalog.apply(table);
-        Set<String> indexed = description.definition().indexes().stream()
-                .filter(IndexDefinition::isGlobal)
-                .map(index -> index.key().partition().name())
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> indexed = new HashSet<>();
+        for (IndexDefinition index : description.definition().indexes()) {
+            if (index.isGlobal()) {
+                indexed.add(index.key().partition().name());
+            }
+        }
         return uses.computeIfAbsent(table, unused -> new Use(description, indexed));
     }
 

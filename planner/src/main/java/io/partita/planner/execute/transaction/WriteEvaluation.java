@@ -11,8 +11,6 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.api.validation.KeyValidation;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A write as the store would do it, done to an item in memory. */
@@ -99,12 +97,9 @@ public final class WriteEvaluation {
 
     /** The attributes that decide what the write does. */
     SeenAttributes used() {
-        Condition condition = request.options().condition();
-        Set<String> names = new HashSet<>(condition == null ? Set.of() : NamedAttributes.of(condition));
-        if (request instanceof WriteRequest.UpdateItem update) {
-            names.addAll(NamedAttributes.of(update.update()));
-        }
-        return SeenAttributes.of(names);
+        return SeenAttributes.of(NamedAttributes.of(
+                request.options().condition(),
+                request instanceof WriteRequest.UpdateItem update ? update.update() : null));
     }
 
     /** The attributes of which the caller learns the values. */

@@ -168,16 +168,18 @@ final class StoreForm {
         }
         BigDecimal added = isPlus ? number.value() : number.value().negate();
         List<UpdateValue> values = values(changed);
-        boolean areGivenWithin = values.stream()
-                .filter(WritePlan.Given.class::isInstance)
-                .map(value -> constant((WritePlan.Given) value))
-                .allMatch(value -> !(value instanceof NumberValue start)
-                        || bound.holds(start.value().add(added)));
+        for (UpdateValue value : values) {
+            if (value instanceof WritePlan.Given other
+                    && constant(other) instanceof NumberValue start
+                    && !bound.holds(start.value().add(added))) {
+                return false;
+            }
+        }
         if (!(values.get(0) instanceof WritePlan.At at)) {
             return false;
         }
         Condition isWithin = between(at.path(), bound, added);
-        if (isWithin == null || !areGivenWithin) {
+        if (isWithin == null) {
             return false;
         }
         conditions.add(

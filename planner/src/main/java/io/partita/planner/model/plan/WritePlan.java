@@ -29,6 +29,11 @@ public sealed interface WritePlan {
         return this instanceof Put || this instanceof PutEach;
     }
 
+    /** How many of the rows that it has written count towards a new look at the size of the table. Updates by key leave their number alone. */
+    default long growth(long written) {
+        return this instanceof Update ? 0 : written;
+    }
+
     /** The attributes that it assigns or removes in rows that exist. */
     default Set<String> assigned() {
         WritePlan write = this instanceof PutEach each ? each.put() : this;

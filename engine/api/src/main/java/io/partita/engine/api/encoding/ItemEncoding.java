@@ -43,12 +43,12 @@ public final class ItemEncoding {
         Map<String, AttributeValue> attributes = item.attributes();
         ByteWriter directory = new ByteWriter(16 * attributes.size());
         ByteWriter values = new ByteWriter(Math.max(64, item.sizeBytes()));
-        for (Map.Entry<String, AttributeValue> attribute : attributes.entrySet()) {
-            directory.writeString(attribute.getKey());
+        attributes.forEach((name, value) -> {
+            directory.writeString(name);
             int before = values.length();
-            ValueEncoding.write(values, attribute.getValue(), 0);
+            ValueEncoding.write(values, value, 0);
             directory.writeVariable(values.length() - before);
-        }
+        });
         ByteWriter header = new ByteWriter(16);
         header.writeByte(VERSION);
         header.writeVariable(item.sizeBytes());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The top-level attributes that conditions and updates name, in the order in which they do. */
 public final class NamedAttributes {
@@ -23,8 +24,16 @@ public final class NamedAttributes {
     }
 
     public static Set<String> of(Update update) {
+        return of(null, update);
+    }
+
+    /** Those of a write, which may lack either part. */
+    public static Set<String> of(@Nullable Condition condition, @Nullable Update update) {
         NamedAttributes named = new NamedAttributes();
-        for (Update.Action action : update.actions()) {
+        if (condition != null) {
+            named.visit(condition);
+        }
+        for (Update.Action action : update == null ? List.<Update.Action>of() : update.actions()) {
             named.add(action.path());
             if (action instanceof Update.SetTo set) {
                 named.visit(set.value());

@@ -25,6 +25,12 @@ final class UpdateApplication {
     }
 
     Item apply(List<Update.Action> actions) {
+        if (UpdateCheck.isOfOneAttribute(actions)) {
+            Update.Action only = actions.get(0);
+            Map<String, AttributeValue> changed = new LinkedHashMap<>(before.attributes());
+            changed.compute(only.path().attribute(), (name, existing) -> done(only, existing));
+            return Item.of(changed);
+        }
         PathTree<Update.Action> tree = UpdateCheck.tree(actions);
         return Item.of(changedEntries(tree, before.attributes()));
     }

@@ -10,7 +10,9 @@ final class UpdateCheck {
     private UpdateCheck() {}
 
     static void check(Update update) {
-        tree(update.actions());
+        if (!isOfOneAttribute(update.actions())) {
+            tree(update.actions());
+        }
         update.actions().forEach(UpdateCheck::checkConstant);
         for (Update.Action action : update.actions()) {
             if (action instanceof Update.SetTo set) {
@@ -26,6 +28,11 @@ final class UpdateCheck {
                 && !isSet(delete.value().type())) {
             throw wrongOperand("operator: DELETE", words(delete.value().type()));
         }
+    }
+
+    /** Such an update needs no {@link #tree}. */
+    static boolean isOfOneAttribute(List<Update.Action> actions) {
+        return actions.size() == 1 && actions.get(0).path().isTopLevel();
     }
 
     /** The actions at their paths, none of which overlap. */

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An item whose values lie in an array, at the places that a shape gives their names. */
@@ -86,6 +87,15 @@ public final class ShapedItem implements Item {
                 size += value == null ? 0 : 1;
             }
             return size;
+        }
+
+        @Override
+        public void forEach(BiConsumer<? super String, ? super AttributeValue> action) {
+            for (int place = 0; place < values.length; place++) {
+                if (values[place] != null) {
+                    action.accept(shape.name(place), values[place]);
+                }
+            }
         }
 
         /** Items that have all attributes of their shape return the same set, which a caller then has to check only once. */

@@ -15,6 +15,10 @@ public record TransactWriteResponse(List<WriteResponse> writes) {
 
     /** The capacity that all writes have consumed. */
     public Consumed consumed() {
-        return writes.stream().map(WriteResponse::consumed).reduce(Consumed.NOTHING, Consumed::plus);
+        Consumed sum = Consumed.NOTHING;
+        for (WriteResponse write : writes) {
+            sum = sum.plus(write.consumed());
+        }
+        return sum;
     }
 }

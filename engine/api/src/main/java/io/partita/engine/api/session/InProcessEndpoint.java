@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Answers requests of the DynamoDB protocol in the calling thread, for a user who is known already. */
 public interface InProcessEndpoint {
@@ -11,8 +12,9 @@ public interface InProcessEndpoint {
     interface StoreProvider {
         ItemStore open(InProcessEndpoint endpoint, String tablePrefix);
 
-        /** Whether the calling thread is behind a fence of such a store, which only requests carry. */
-        boolean isFenced();
+        /** The header of the fence that the calling thread is behind at such a store, or null. */
+        @Nullable
+        String fence();
     }
 
     /** The array is not copied. */

@@ -133,10 +133,10 @@ public final class ItemValidation {
      * @throws StoreException VALIDATION
      */
     public static void checkDocument(Item item) {
-        for (Map.Entry<String, AttributeValue> attribute : item.attributes().entrySet()) {
-            checkName(attribute.getKey());
-            checkLevels(attribute.getValue(), 1);
-        }
+        item.attributes().forEach((name, value) -> {
+            checkName(name);
+            checkLevels(value, 1);
+        });
     }
 
     /** Never goes deeper than the limit, however deep the value is. */

@@ -16,8 +16,11 @@ final class KeySketch {
 
     private final Map<AttributeValue, Counter> counters = new HashMap<>();
 
-    /** The same counters, the oldest first. With evenly used keys, nearly every sample searches them all. */
+    /** The same counters, the oldest first. */
     private final List<Counter> byAge = new ArrayList<>();
+
+    /** The weight of the counter that was taken over last. None is lighter, so a search ends at the first one of this weight. */
+    private double floor;
 
     /** What a key has had for certain since it got its counter. */
     record Use(AttributeValue key, double units, long refusals) {
@@ -50,12 +53,13 @@ final class KeySketch {
 
     private double evict() {
         int lightest = 0;
-        for (int i = 1; i < byAge.size(); i++) {
+        for (int i = 1; i < byAge.size() && byAge.get(lightest).weight > floor; i++) {
             if (byAge.get(i).weight < byAge.get(lightest).weight) {
                 lightest = i;
             }
         }
-        return counters.remove(byAge.remove(lightest).key).weight;
+        floor = counters.remove(byAge.remove(lightest).key).weight;
+        return floor;
     }
 
     void addAll(List<Use> uses) {

@@ -310,6 +310,10 @@ public sealed interface TransactionCommand extends Command {
     record ReportRemains() implements TransactionCommand {}
 
     private static int weightOf(List<ItemCommand> writes) {
-        return writes.stream().mapToInt(Command::weight).sum();
+        int weight = 0;
+        for (ItemCommand write : writes) {
+            weight += write.weight();
+        }
+        return weight;
     }
 }

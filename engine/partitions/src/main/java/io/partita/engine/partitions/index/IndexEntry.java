@@ -39,7 +39,8 @@ public record IndexEntry(byte[] storageKey, Item item) {
         return KeyValidation.isWithinLimits(index.definition().key(), table.key(), item);
     }
 
-    private static Item project(Index index, Item item) {
+    /** What an index keeps of an item. */
+    public static Item project(Index index, Item item) {
         IndexProjection projection = index.definition().projection();
         if (projection.kind() == IndexProjection.Kind.ALL) {
             return item;

@@ -122,6 +122,16 @@ public final class Keyspace {
         return append(buffer, item, key.partitions().size()) ? buffer.toByteArray() : null;
     }
 
+    /** Whether {@link #keyOf(Item)} gives a key. */
+    public boolean hasPlaceFor(Item item) {
+        for (KeyAttribute attribute : attributes) {
+            if (key.valueOf(attribute, item) == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Entries with NULL in their partition key are no collection. There may be many, so the whole key spreads them. */
     private byte @Nullable [] keyWithoutPartition(Item item) {
         KeyBuffer buffer = space.begin(id).writeLong(0);

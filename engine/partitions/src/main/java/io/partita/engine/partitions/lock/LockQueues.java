@@ -8,6 +8,7 @@ import io.partita.engine.api.lock.LockAnswer.Obstacle;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public final class LockQueues {
 
     private static final int BYTES_OF_A_LOCK = 300;
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Comparator<Place> LONGEST_QUEUE_FIRST = Comparator.comparingInt(place -> -place.queue.size());
 
     private final LongSupplier nanoTime;
     private final Map<String, Owner> owners = new HashMap<>();
@@ -58,13 +60,15 @@ public final class LockQueues {
     private static final class Place {
         final Owner owner;
         final Lock lock;
+        final long bytes;
         final List<Place> queue;
 
         /** Wakes the owner; null once it holds the lock. */
         volatile @Nullable CountDownLatch turn = new CountDownLatch(1);
 
-        Place(Owner owner, Lock lock, List<Place> queue) {
+        Place(Owner owner, Lock lock, long bytes, List<Place> queue) {
             this.queue = queue;
+            this.bytes = bytes;
             this.owner = owner;
             this.lock = lock;
         }
@@ -145,7 +149,8 @@ public final class LockQueues {
     private LockAnswer take(Owner owner, LockRequest request) {
         int held = 0;
         for (Lock lock : request.locks()) {
-            Place place = owner.places.containsKey(lock) ? owner.places.get(lock) : join(owner, lock);
+            Place known = owner.places.get(lock);
+            Place place = known == null ? join(owner, lock) : known;
             if (place == null) {
                 return LockAnswer.of(held, Obstacle.FULL);
             } else if (!place.isHeld() && !admits(place.queue, place, request.step() == Step.INSIST)) {
@@ -186,18 +191,22 @@ public final class LockQueues {
         }
         bytes += size;
         owner.bytes += size;
-        Place place = new Place(owner, lock, queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)));
+        Place place =
+                new Place(owner, lock, size, queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)));
         owner.places.put(lock, place);
         place.queue.add(place);
         return place;
     }
 
     private void leave(Place place) {
+        place.owner.places.remove(place.lock);
+        leaveQueue(place);
+    }
+
+    private void leaveQueue(Place place) {
         Owner owner = place.owner;
-        long size = size(place.lock);
-        bytes -= size;
-        owner.bytes -= size;
-        owner.places.remove(place.lock);
+        bytes -= place.bytes;
+        owner.bytes -= place.bytes;
         if (owner.awaited == place) {
             owner.awaited = null;
         }
@@ -228,8 +237,12 @@ public final class LockQueues {
         return LockAnswer.of(held, held == locks.size() ? Obstacle.NONE : Obstacle.TAKEN);
     }
 
+    /** The longest queue bounds the rate of all its transactions, so its next owner is woken first. */
     private LockAnswer end(Owner owner) {
-        List.copyOf(owner.places.values()).forEach(this::leave);
+        List<Place> places = new ArrayList<>(owner.places.values());
+        owner.places.clear();
+        places.sort(LONGEST_QUEUE_FIRST);
+        places.forEach(this::leaveQueue);
         return LockAnswer.of(0, Obstacle.NONE);
     }
 

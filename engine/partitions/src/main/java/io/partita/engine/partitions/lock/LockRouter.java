@@ -40,6 +40,9 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
             LockAnswer answer = queues.apply(homes.current().get(0), request);
             return new LockAnswer(answer.held(), answer.obstacle(), homes.current(), List.of());
         }
+        if (homes.current().size() == 1 && request.step() == Step.END) {
+            return askIfThere(homes.current().get(0), request);
+        }
         return switch (request.step()) {
             case TRY, CHECK -> inOrder(request);
             case AWAIT, POLL, INSIST -> await(request);

@@ -33,8 +33,10 @@ public final class CapacityUnits {
 
     /** Of a write in a transaction: the table's part is doubled, the indexes' is not. */
     static Consumed doubled(Consumed written) {
-        double ofIndexes =
-                written.indexes().stream().mapToDouble(IndexUnits::writeUnits).sum();
+        double ofIndexes = 0;
+        for (IndexUnits index : written.indexes()) {
+            ofIndexes += index.writeUnits();
+        }
         return new Consumed(0, 2 * written.writeUnits() - ofIndexes, written.indexes());
     }
 
@@ -46,13 +48,20 @@ public final class CapacityUnits {
         }
         List<IndexUnits> indexes = new ArrayList<>();
         for (Index index : table.indexes()) {
-            double ofIndex = written(IndexDifference.of(index, before, after));
+            double ofIndex = before == null && after != null
+                    ? added(index, after)
+                    : written(IndexDifference.of(index, before, after));
             if (ofIndex > 0) {
                 indexes.add(new IndexUnits(index.name(), 0, ofIndex));
                 units += ofIndex;
             }
         }
         return new Consumed(0, units, indexes);
+    }
+
+    /** The entry of a new item is compared with none, so its key need not be encoded. */
+    private static double added(Index index, Item item) {
+        return index.keyspace().hasPlaceFor(item) ? written(null, IndexEntry.project(index, item)) : 0;
     }
 
     /** An entry that moves in its index is removed and put: two writes. */

@@ -115,7 +115,9 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
     }
 
     WriteResponse response(Result.Written written) {
-        Consumed consumed = CapacityUnits.written(table, written.before(), written.after());
+        // The item of the request needs no decoding.
+        Item after = request instanceof WriteRequest.Put put ? put.item() : written.after();
+        Consumed consumed = CapacityUnits.written(table, written.before(), after);
         return new WriteResponse(attributes(written), consumed, written.collectionBytes());
     }
 

@@ -3,11 +3,15 @@ package io.partita.engine.server.metrics;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.engine.server.protocol.Observer.Exchange;
+import io.prometheus.metrics.core.datapoints.CounterDataPoint;
+import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Unit;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 
 /**
@@ -23,6 +27,11 @@ public final class RequestMetrics implements Observer {
     private final Counter requests;
     private final Counter bytes;
     private final Histogram seconds;
+    private final Map<String, OperationSeries> byOperation = new ConcurrentHashMap<>();
+    private final Map<String, CounterDataPoint> successes = new ConcurrentHashMap<>();
+
+    /** Finding a series by its labels costs more than counting, and a transaction in a session counts a dozen calls. */
+    private record OperationSeries(CounterDataPoint bytes, DistributionDataPoint seconds) {}
 
     /**
      * Registers the metrics.
@@ -60,11 +69,14 @@ public final class RequestMetrics implements Observer {
     @Override
     public void answered(Exchange exchange) {
         ServiceException failure = exchange.failure();
-        requests.labelValues(
-                        exchange.operation(),
-                        failure == null ? "" : failure.type().simpleName())
-                .inc();
-        bytes.labelValues(exchange.operation()).inc(exchange.requestBytes());
-        seconds.labelValues(exchange.operation()).observe(Unit.nanosToSeconds(exchange.nanos()));
+        String operation = exchange.operation();
+        CounterDataPoint outcomes = failure == null
+                ? successes.computeIfAbsent(operation, first -> requests.labelValues(first, ""))
+                : requests.labelValues(operation, failure.type().simpleName());
+        outcomes.inc();
+        OperationSeries series = byOperation.computeIfAbsent(
+                operation, first -> new OperationSeries(bytes.labelValues(first), seconds.labelValues(first)));
+        series.bytes().inc(exchange.requestBytes());
+        series.seconds().observe(Unit.nanosToSeconds(exchange.nanos()));
     }
 }

@@ -23,6 +23,12 @@ public record FenceCheck(ItemStore store) {
         }
     }
 
+    /** Whether {@link #require} would let a request pass. */
+    public boolean holds(String header) {
+        Matcher fence = FENCE.matcher(header);
+        return fence.matches() && hasVersion(fence.group(2), fence.group(1));
+    }
+
     private boolean hasVersion(String table, String version) {
         try {
             return Long.toString(store.describeTable(table).schemaStatus().version())

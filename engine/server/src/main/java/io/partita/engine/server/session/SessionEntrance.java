@@ -145,7 +145,7 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
                     stores.open(calls, tablePrefix),
                     tables,
                     new SessionStore.Origin(admission, peer, endpoints.observer()),
-                    stores::isFenced);
+                    stores::fence);
         }
     }
 }

@@ -26,6 +26,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.protocol.Observer;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +36,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,7 +59,7 @@ final class SessionStore extends ForwardingStore {
     private final ItemStore store;
     private final SessionEntrance.Tables tables;
     private final Origin origin;
-    private final BooleanSupplier isFenced;
+    private final Supplier<@Nullable String> fence;
     private final boolean isSingleServer;
     private final StandingRights rights = new StandingRights();
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
@@ -67,12 +67,12 @@ final class SessionStore extends ForwardingStore {
     /** Who makes the calls, and who is told of them. */
     record Origin(Authentication.Admission admission, InetSocketAddress peer, Observer observer) {}
 
-    SessionStore(ItemStore requests, SessionEntrance.Tables tables, Origin origin, BooleanSupplier isFenced) {
+    SessionStore(ItemStore requests, SessionEntrance.Tables tables, Origin origin, Supplier<@Nullable String> fence) {
         super(requests);
         this.store = tables.store();
         this.tables = tables;
         this.origin = origin;
-        this.isFenced = isFenced;
+        this.fence = fence;
         this.isSingleServer = store.capabilities().isEmbedded();
     }
 
@@ -195,9 +195,10 @@ final class SessionStore extends ForwardingStore {
             String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
         CallLimit.current().check();
 
-        return isFenced.getAsBoolean()
-                ? asRequest.get()
-                : call(operation, isAllowed, () -> finished(direct), asRequest);
+        String header = fence.get();
+        // In a cluster, the long change of a table relies on the retries that a request gives each write.
+        boolean passes = header == null || (isSingleServer && new FenceCheck(store).holds(header));
+        return passes ? call(operation, isAllowed, () -> finished(direct), asRequest) : asRequest.get();
     }
 
     /** As over a network, a write that has begun is finished even if its statement is cancelled, and a defect leaves its outcome unknown. */

@@ -200,6 +200,9 @@ final class RangeCache {
         int at = (int) (logged++ % LOGGED_CHANGES);
         changedFrom[at] = from;
         changedTo[at] = to;
+        if (byFirstKey.isEmpty()) {
+            return;
+        }
         Map.Entry<byte[], CachedRun> before = runs.floorEntry(from);
         if (before != null && touches(from, to, before.getValue())) {
             remove(before.getValue());

@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -14,7 +16,9 @@ import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ChecksumType;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.HyperClockCache;
@@ -45,6 +49,9 @@ final class RocksDatabase implements AutoCloseable {
     private static final int MAX_OPEN_FILES = 1000;
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long STALL_PAUSE_NANOS = 100_000;
+
+    /** A space, the id of a keyspace, and the first byte of a hash. */
+    private static final int HINT_PREFIX_BYTES = 6;
 
     /** The blob at the beginning of a batch that was written when all before it was synced; see {@link LogRepair}. */
     static final byte ALL_BEFORE_IS_DURABLE = 'D';
@@ -93,7 +100,7 @@ final class RocksDatabase implements AutoCloseable {
     }
 
     private static Options options(StoreBudget budget, Deque<RocksObject> owned) {
-        Options options = new Options();
+        Options options = withInsertionHints();
         owned.push(options);
         return options.setCreateIfMissing(true)
                 .setTableFormatConfig(tables(budget, owned))
@@ -114,6 +121,20 @@ final class RocksDatabase implements AutoCloseable {
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(LOG_FILE_BYTES)
                 .setKeepLogFileNum(4);
+    }
+
+    /**
+     * The write buffer remembers its last insertion for each prefix, which is a bucket of a table or index. A rising key then needs no search
+     * from the top of the skip list. The Java API has no setter for this.
+     */
+    private static Options withInsertionHints() {
+        Properties hints = new Properties();
+        hints.setProperty("memtable_insert_with_hint_prefix_extractor", "capped:" + HINT_PREFIX_BYTES);
+        try (DBOptions ofDatabase = new DBOptions();
+                ColumnFamilyOptions ofKeys =
+                        Objects.requireNonNull(ColumnFamilyOptions.getColumnFamilyOptionsFromProps(hints))) {
+            return new Options(ofDatabase, ofKeys);
+        }
     }
 
     /**

@@ -40,6 +40,20 @@ class ExplicitLocksTest extends TwoConnections {
     }
 
     @Test
+    void newRowsWithoutAKeyWaitOnlyForTheLockOfTheirTable() throws SQLException {
+        run(one, "CREATE TABLE visits (room INT)", "BEGIN", "INSERT INTO visits VALUES (1)");
+        run(other, "SET lock_timeout = '5ms'", "BEGIN", "INSERT INTO visits VALUES (1), (1)");
+        assertFails("55P03", one, "LOCK visits NOWAIT");
+
+        run(other, "COMMIT");
+        run(one, "LOCK visits", "UPDATE visits SET room = 2");
+        assertFails("55P03", other, "INSERT INTO visits VALUES (3)", "INSERT INTO visits VALUES (3), (4)");
+
+        run(one, "COMMIT");
+        assertThat(number(other, "SELECT SUM(room) FROM visits")).isEqualTo(6);
+    }
+
+    @Test
     void theLockOfAConnectionCountsAndOutlastsTransactions() throws SQLException {
         run(
                 one,

@@ -6,12 +6,17 @@ import io.partita.engine.partitions.embedded.EmbeddedStore;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.pgwire.ListenerLimits;
+import io.partita.pgwire.PostgresqlListener;
+import io.partita.pgwire.setting.CostRules;
+import io.partita.pgwire.signin.ServerEntrance;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
@@ -53,6 +58,17 @@ final class CountedServer implements AutoCloseable {
     Connection connect(String properties) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:partita://127.0.0.1:" + server.address().getPort() + "?" + properties);
+    }
+
+    /** Opens a port for PostgreSQL's clients, which the caller closes. */
+    PostgresqlListener listen() throws IOException, SQLException {
+        return PostgresqlListener.open(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new PostgresqlListener.Options(
+                        new ServerEntrance(server.sessions(), ServerEntrance.settings(Map.of())),
+                        new CostRules(false, 0, "--pg-", System::nanoTime),
+                        null,
+                        new ListenerLimits(8, Duration.ofMinutes(5), Duration.ofMinutes(5))));
     }
 
     /** Finishes the background work, and returns the counts since the last call. */

@@ -1,13 +1,17 @@
 package io.partita.tck.sql.work;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.partita.pgwire.PostgresqlListener;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,10 +33,10 @@ final class StatementWorkTest {
             INSERT_UNIQUE              7       382         2         0         0         1         1         0
             INSERT_CHILD              10       532         4         0         0         1         1         0
             INSERT_TWO_ROWS            4       200         2         0         0         1         1         0
-            SELL                      18       919        17         0         0         1         1         0
-            PGBENCH                    9       455        11         0         0         1         1         0
+            SELL                      18       919        16         0         0         1         1         0
+            PGBENCH                    9       455         9         0         0         1         1         0
             BATCH_OF_100             517     40668       400         0         0         1         1         0
-            COPY_OF_100              520     41151       603         0         0         1         1         0
+            COPY_OF_100              520     41151       602         0         0         1         1         0
             """;
 
     @ParameterizedTest
@@ -55,6 +59,24 @@ final class StatementWorkTest {
                 }
             }
             softly.assertAll();
+        }
+    }
+
+    @Test
+    void theCommitOfAClientOfPostgresqlWritesNoToken() throws Exception {
+        try (CountedServer server = new CountedServer();
+                PostgresqlListener listener = server.listen();
+                Connection client = DriverManager.getConnection(
+                        "jdbc:postgresql://127.0.0.1:" + listener.address().getPort()
+                                + "/any?connectTimeout=120&sslmode=disable",
+                        "anna",
+                        "")) {
+            TypicalWork.createTables(client);
+
+            // The keys are four rows, the size of a partition, and the position in the log.
+            assertThat(leastCounts(server, client, TypicalWork.PGBENCH))
+                    .containsAllEntriesOf(
+                            Map.of(Effort.KEYS, 6, Effort.LOOKUPS, 7, Effort.SYNCS, 1, Effort.HANDOVERS, 0));
         }
     }
 

@@ -23,7 +23,7 @@ public final class StagedWrites {
 
     private final OrderedStore store;
     private final WriteBatch batch = new WriteBatch();
-    private final Map<Key, WriteBatch.Change> latest = new HashMap<>();
+    private Map<Key, WriteBatch.Change> latest = new HashMap<>();
     private final List<WriteBatch.Change> ranges = new ArrayList<>();
     private int lookedUp;
 
@@ -139,7 +139,8 @@ public final class StagedWrites {
     }
 
     private void forgetLookups() {
-        latest.clear();
+        // Clearing would walk a table as large as the largest batch so far.
+        latest = new HashMap<>();
         ranges.clear();
         lookedUp = 0;
     }

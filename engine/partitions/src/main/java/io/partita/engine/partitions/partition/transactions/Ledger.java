@@ -39,6 +39,9 @@ final class Ledger {
     private final RequestTokens requests;
     private final Shares shares;
 
+    /** A store of one process never gets an epoch, and no cache spares the lookup of an absent row. */
+    private boolean isKnownWithoutEpoch;
+
     Ledger(StagedWrites writes, Shares shares) {
         this.writes = writes;
         this.shares = shares;
@@ -90,7 +93,8 @@ final class Ledger {
      * @throws StoreException MOVED
      */
     void enter(int epoch) {
-        long known = writes.number(TOKEN_EPOCH);
+        long known = isKnownWithoutEpoch ? 0 : writes.number(TOKEN_EPOCH);
+        isKnownWithoutEpoch = known == 0 && epoch == 0;
         if (epoch < known) {
             throw new StoreException(ErrorCode.MOVED, "The token of the request has another home");
         } else if (epoch > known) {
