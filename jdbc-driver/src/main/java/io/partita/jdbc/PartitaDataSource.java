@@ -283,14 +283,6 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.LOCK_TIMEOUT));
     }
 
-    public void setPauseWrites(boolean value) {
-        put(properties, ConnectionProperty.PAUSE_WRITES, String.valueOf(value));
-    }
-
-    public boolean isPauseWrites() {
-        return Boolean.parseBoolean(get(ConnectionProperty.PAUSE_WRITES));
-    }
-
     public void setSnapshotAge(int value) {
         put(properties, ConnectionProperty.SNAPSHOT_AGE, String.valueOf(value));
     }

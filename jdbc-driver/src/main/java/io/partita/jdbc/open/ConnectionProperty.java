@@ -105,11 +105,6 @@ public enum ConnectionProperty {
             0,
             86_400,
             "Seconds for which a scan, a batch or a write of several rows waits for capacity without progress."),
-    PAUSE_WRITES(
-            "pauseWrites",
-            "true",
-            "true|false",
-            "Whether writes in a cluster wait while a snapshot is opened, so that it does not depend on clocks."),
     SNAPSHOT_AGE(
             "snapshotAge",
             "3600",

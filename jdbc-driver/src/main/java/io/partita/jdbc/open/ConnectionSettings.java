@@ -127,8 +127,7 @@ public final class ConnectionSettings {
                                 text(ConnectionProperty.ATOMIC_STATEMENTS).toUpperCase(Locale.ROOT)),
                         Duration.ofSeconds(number(ConnectionProperty.LOCK_TIMEOUT)),
                         Duration.ofSeconds(number(ConnectionProperty.SNAPSHOT_AGE)),
-                        is(ConnectionProperty.WRITE_LOCKS),
-                        is(ConnectionProperty.PAUSE_WRITES)),
+                        is(ConnectionProperty.WRITE_LOCKS)),
                 is(ConnectionProperty.HIDE_EXPIRED),
                 new ThrottleOptions(
                         is(ConnectionProperty.THROTTLE) ? retryPauses() : Duration.ZERO,

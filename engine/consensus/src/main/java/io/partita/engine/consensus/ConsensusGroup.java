@@ -64,6 +64,12 @@ public interface ConsensusGroup extends ReplicationGroup {
      */
     Pending<@Nullable Void> beginWitnessedBarrier(HostAndPort witness, long term);
 
+    /** The term in which this member leads and has applied an entry of its own, as far as it knows; otherwise 0. */
+    long leadingTerm();
+
+    /** Ends when a leader has applied the entries that it has committed so far. It does not show that this member still leads. */
+    Pending<@Nullable Void> beginCommitBarrier();
+
     /** Whether this member leads, as far as it knows. */
     boolean isLeader();
 

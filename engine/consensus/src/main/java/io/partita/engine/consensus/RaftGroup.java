@@ -336,6 +336,18 @@ public final class RaftGroup implements ConsensusGroup {
             return Pending.refused();
         }
         // A follower may have applied and shown an entry that this member has yet to apply.
+        return beginCommitBarrier();
+    }
+
+    @Override
+    public long leadingTerm() {
+        long term = state.terms().current();
+        return state.terms().hasLed(term) && isLeader() ? term : 0;
+    }
+
+    @Override
+    public Pending<@Nullable Void> beginCommitBarrier() {
+        checkOpen();
         return node.getLastLogIndex() <= node.getLastAppliedLogIndex() ? Pending.of(null) : passed(witnessedReads);
     }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection that another process has made. Its requests are handled by the executor; everything else happens on the
+ * A connection that another process has made. The executor handles its requests, unless they can be answered at once; everything else happens on the
  * connection's thread. While the other side does not take its answers, nothing more is read from it.
  */
 final class IncomingConnection extends ChannelInboundHandlerAdapter {
@@ -37,6 +37,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
     private boolean greeted;
     private boolean closing;
     private boolean turnedAway;
+    private boolean isFirstOfRead = true;
     private long ticked;
     private long alive;
     private long unsent;
@@ -115,9 +116,10 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
             request.refuse("it is closing");
         } else if (requests.get() > limits.requests() || (others && allBytes > limits.requestBytes())) {
             request.refuse("it has too many requests of this node to handle");
-        } else {
+        } else if (!takesAnswers() || !request.answerAtOnce(isFirstOfRead)) {
             request.submit();
         }
+        isFirstOfRead = false;
     }
 
     /** Whether answers that are made now are going to be taken soon. By any thread. */
@@ -166,6 +168,7 @@ final class IncomingConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        isFirstOfRead = true;
         alive = listenerState.nanoTime();
     }
 

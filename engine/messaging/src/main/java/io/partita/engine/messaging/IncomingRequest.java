@@ -22,6 +22,16 @@ final class IncomingRequest implements Runnable {
         return request.content().length;
     }
 
+    /** Returns whether the handler has answered it on the thread of the connection. */
+    boolean answerAtOnce(boolean mayUseDisk) {
+        byte[] answer = listenerState.handler().answerAtOnce(request.content(), mayUseDisk);
+        if (answer != null) {
+            listenerState.counters().underWay.increment();
+            end(answer, null);
+        }
+        return answer != null;
+    }
+
     /** Hands it to a thread of the executor. */
     void submit() {
         listenerState.counters().waiting.increment();

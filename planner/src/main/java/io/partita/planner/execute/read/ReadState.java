@@ -81,12 +81,10 @@ public final class ReadState implements AutoCloseable {
             return CURRENT;
         }
         boolean isCluster = store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
-        // The state of a request's own may need a pause.
-        boolean mayPause = options.pausesWrites() || !isCluster;
         Duration age = options.snapshotAge();
         return new ReadState(
-                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age, age, mayPause)),
-                accesses.isSingle() && mayPause ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
+                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age)),
+                accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
                 null,
                 isCluster && all.stream().noneMatch(ReadState::isLongScan) ? new Trial(store, accesses) : null);
     }

@@ -140,7 +140,7 @@ public final class Transaction {
         limit = options.limit(store.capabilities());
         checksRanges = !options.hasAmazonLimits();
         if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
-            snapshot = new TransactionSnapshot(store, options.snapshotAge(), options.pausesWrites() || checksReads());
+            snapshot = new TransactionSnapshot(store, options.snapshotAge());
         }
         return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
     }

@@ -33,8 +33,8 @@ final class TransactionSnapshot {
 
     private long bytes;
 
-    TransactionSnapshot(ItemStore store, Duration maxAge, boolean pausesWrites) {
-        this.shared = new SharedSnapshot(store, () -> new SnapshotRequest(null, maxAge, maxAge, pausesWrites));
+    TransactionSnapshot(ItemStore store, Duration maxAge) {
+        this.shared = new SharedSnapshot(store, () -> new SnapshotRequest(null, maxAge));
     }
 
     SharedSnapshot shared() {

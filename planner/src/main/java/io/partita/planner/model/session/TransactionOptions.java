@@ -12,15 +12,13 @@ import java.time.Duration;
  * @param lockTimeout how long a statement waits for a lock, or repeats after conflicts
  * @param snapshotAge how long a statement or transaction may read its snapshot; zero if it reads the current state instead
  * @param locksWrites whether a write locks its row until its transaction ends
- * @param pausesWrites whether the opening of a snapshot in a cluster may hold up writes
  */
 public record TransactionOptions(
         boolean hasAmazonLimits,
         AtomicStatements atomicStatements,
         Duration lockTimeout,
         Duration snapshotAge,
-        boolean locksWrites,
-        boolean pausesWrites) {
+        boolean locksWrites) {
     public static final TransactionOptions DEFAULT =
             new TransactionOptions(false, AtomicStatements.AUTO, Duration.ofSeconds(30), Duration.ofHours(1));
 
@@ -38,11 +36,11 @@ public record TransactionOptions(
     /** Options without locks of writes. */
     public TransactionOptions(
             boolean hasAmazonLimits, AtomicStatements atomicStatements, Duration lockTimeout, Duration snapshotAge) {
-        this(hasAmazonLimits, atomicStatements, lockTimeout, snapshotAge, false, true);
+        this(hasAmazonLimits, atomicStatements, lockTimeout, snapshotAge, false);
     }
 
     public TransactionOptions withLockTimeout(Duration value) {
-        return new TransactionOptions(hasAmazonLimits, atomicStatements, value, snapshotAge, locksWrites, pausesWrites);
+        return new TransactionOptions(hasAmazonLimits, atomicStatements, value, snapshotAge, locksWrites);
     }
 
     /** The largest transaction of the session on a store. */

@@ -80,9 +80,17 @@ final class OpenMember implements ConsensusGroup {
         int site = Network.site(witness);
         boolean isMajority =
                 set.majority() == 2 && site != member.site() && set.voters().containsAll(List.of(site, member.site()));
-        return isMajority && member.knowsCommit() && term == member.term()
-                ? sound.inTime(member.applied(member.commit()))
-                : Pending.refused();
+        return isMajority && member.knowsCommit() && term == member.term() ? beginCommitBarrier() : Pending.refused();
+    }
+
+    @Override
+    public long leadingTerm() {
+        return member.knowsCommit() ? member.term() : 0;
+    }
+
+    @Override
+    public Pending<@Nullable Void> beginCommitBarrier() {
+        return sound.inTime(member.applied(member.commit()));
     }
 
     @Override

@@ -32,6 +32,7 @@ public final class SimulatedSet {
     private final Set<Member> learners = new HashSet<>();
 
     private final Map<Member, Duration> slow = new HashMap<>();
+    private Duration syncTime = SYNC;
     private ClusterState latestState = ClusterState.EMPTY;
     private int needlessElectionsPerThousand;
     private int lostAnswersPerThousand;
@@ -154,8 +155,13 @@ public final class SimulatedSet {
         disturb(0, 0);
     }
 
+    /** Gives all members disks that take at least so long for a sync. */
+    public void syncIn(Duration time) {
+        syncTime = time;
+    }
+
     Duration syncTime() {
-        return SYNC;
+        return syncTime;
     }
 
     Duration applyTime(Member member) {

@@ -77,8 +77,13 @@ public final class SimulatedMessenger implements NodeNetwork {
         long end = scheduler.nanoTime() + time.toNanos();
         network.send(site, target, "request", () -> {
             if (scheduler.nanoTime() < end && network.handler(target) == handler) {
-                scheduler.start(
-                        receiver, "request", () -> answer(handler.handle(request), request.length, target, answer));
+                byte[] atOnce = handler.answerAtOnce(request, true);
+                if (atOnce == null) {
+                    scheduler.start(
+                            receiver, "request", () -> answer(handler.handle(request), request.length, target, answer));
+                } else {
+                    answer(Pending.of(atOnce), request.length, target, answer);
+                }
             }
         });
         return Pending.from(answer);

@@ -1,16 +1,18 @@
 package io.partita.faults.schedule;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
-/** A lock that activities wait for in virtual time. It is not held twice by the same activity. */
+/** A fair lock that activities wait for in virtual time. It is not held twice by the same activity. */
 public final class VirtualLock implements Lock {
     private final Scheduler scheduler;
     private boolean held;
-    private CompletableFuture<Void> released = new CompletableFuture<>();
+    private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
 
     public VirtualLock(Scheduler scheduler) {
         this.scheduler = scheduler;
@@ -18,9 +20,15 @@ public final class VirtualLock implements Lock {
 
     @Override
     public void lock() {
-        while (!tryLock()) {
-            scheduler.until(released);
+        if (!tryLock()) {
+            scheduler.until(joinQueue());
         }
+    }
+
+    private CompletableFuture<Void> joinQueue() {
+        CompletableFuture<Void> turn = new CompletableFuture<>();
+        waiting.add(turn);
+        return turn;
     }
 
     @Override
@@ -34,22 +42,20 @@ public final class VirtualLock implements Lock {
 
     @Override
     public boolean tryLock(long time, TimeUnit unit) {
-        long end = scheduler.nanoTime() + unit.toNanos(time);
-        while (!tryLock()) {
-            Duration left = Duration.ofNanos(end - scheduler.nanoTime());
-            if (left.isNegative() || !scheduler.until(released, left, "a lock")) {
-                return false;
-            }
+        if (!held || time <= 0) {
+            return tryLock();
         }
-        return true;
+        CompletableFuture<Void> turn = joinQueue();
+        return scheduler.until(turn, Duration.ofNanos(unit.toNanos(time)), "a lock") || !waiting.remove(turn);
     }
 
     @Override
     public void unlock() {
-        held = false;
-        CompletableFuture<Void> now = released;
-        released = new CompletableFuture<>();
-        now.complete(null);
+        CompletableFuture<Void> next = waiting.poll();
+        held = next != null;
+        if (next != null) {
+            next.complete(null);
+        }
     }
 
     @Override

@@ -5,11 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.KeyCondition;
-import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.OrderedRange;
-import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -19,9 +16,6 @@ import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
-import io.partita.engine.api.request.TransactWriteRequest;
-import io.partita.engine.api.request.WriteOptions;
-import io.partita.engine.api.request.WriteRequest;
 import io.partita.faults.consensus.SimulatedSet;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.network.Network;
@@ -37,7 +31,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * One client writes a chain of changes, each after the one before, through nodes whose clocks are five seconds apart. Others read optimistically all the
@@ -109,35 +102,19 @@ final class ChainWorld {
         });
     }
 
-    /** Changes one row, or two in a transaction. The condition makes it safe to repeat. */
+    /** Changes one row, or two in a transaction. */
     private void write(int link) {
         String value = String.valueOf(1_000 + link);
-        Condition isOlder = new Condition.Not(new Condition.Comparison(
-                Condition.Comparator.GREATER_OR_EQUAL, Path.of("v"), new Operand.Constant(AttributeValue.of(value))));
+
         Map<String, Item> next = new TreeMap<>(states.get(link - 1));
-        List<WriteRequest> writes = new ArrayList<>();
+        List<Item> items = new ArrayList<>();
         random.ints(0, ROWS).distinct().limit(1L + random.nextInt(2)).forEach(row -> {
             Item item = Schema.item(key(row), value, GROUPS.get(random.nextInt(GROUPS.size())));
             next.put(key(row).partition(), item);
-            writes.add(new WriteRequest.Put(Schema.TABLE, item, WriteOptions.onlyIf(isOlder)));
+            items.add(item);
         });
         states.add(next);
-        for (int attempt = 1; !isWritten(writes); attempt++) {
-            assertThat(attempt).as("attempts at link " + link).isLessThan(1_000);
-            scheduler.pause(Duration.ofMillis(50));
-        }
-    }
-
-    private boolean isWritten(List<WriteRequest> writes) {
-        try {
-            ask(store -> writes.size() == 1
-                    ? store.write(writes.get(0))
-                    : store.transactWrite(new TransactWriteRequest(writes, null)));
-            return true;
-        } catch (StoreException failure) {
-            return Stream.concat(Stream.of(failure), failure.reasons().stream().map(StoreException.Reason::failure))
-                    .anyMatch(each -> each != null && each.code() == ErrorCode.CONDITIONAL_CHECK_FAILED);
-        }
+        RisingValues.write(cluster, items, null);
     }
 
     private void readAlways() {

@@ -13,11 +13,8 @@ import org.jspecify.annotations.Nullable;
  *     nothing has are passed over. Null for all tables with all their indexes. Not to be changed afterwards
  * @param maxAge after which the store releases it; at most {@link #LONGEST}
  * @param lease after which the store releases it if it is neither read nor renewed
- * @param pausesWrites false if a cluster is to choose the state by commit times, so that no write waits. Of two unrelated writes during the opening,
- *     the snapshot may then have only the later one, if the clocks of their nodes differ
  */
-public record SnapshotRequest(
-        @Nullable Map<String, Set<String>> indexes, Duration maxAge, Duration lease, boolean pausesWrites) {
+public record SnapshotRequest(@Nullable Map<String, Set<String>> indexes, Duration maxAge, Duration lease) {
 
     public static final Duration LONGEST = Duration.ofHours(24);
 
@@ -31,9 +28,5 @@ public record SnapshotRequest(
     /** A snapshot that needs no renewal. A client of a server renews it by itself. */
     public SnapshotRequest(@Nullable Map<String, Set<String>> indexes, Duration maxAge) {
         this(indexes, maxAge, maxAge);
-    }
-
-    public SnapshotRequest(@Nullable Map<String, Set<String>> indexes, Duration maxAge, Duration lease) {
-        this(indexes, maxAge, lease, true);
     }
 }

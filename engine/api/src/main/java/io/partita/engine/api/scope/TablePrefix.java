@@ -83,7 +83,7 @@ public record TablePrefix(String text) {
         }
         Map<String, Set<String>> indexes = new HashMap<>();
         request.indexes().forEach((table, names) -> indexes.put(stored(table), names));
-        return new SnapshotRequest(indexes, request.maxAge(), request.lease(), request.pausesWrites());
+        return new SnapshotRequest(indexes, request.maxAge(), request.lease());
     }
 
     WriteRequest stored(WriteRequest write) {

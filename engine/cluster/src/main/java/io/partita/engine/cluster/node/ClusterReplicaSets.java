@@ -1,14 +1,17 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.replicaset.CallerContext;
+import io.partita.engine.cluster.replicaset.CheckRound;
 import io.partita.engine.cluster.replicaset.RemoteReplicaSet;
 import io.partita.engine.cluster.replicaset.ReplicaLocation;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.ArrayList;
@@ -38,6 +41,11 @@ final class ClusterReplicaSets implements ReplicaSets {
     @Override
     public ReplicaSet set(int id) {
         return remote(id);
+    }
+
+    @Override
+    public List<Pending<Boolean>> check(Map<Integer, ReadCheck> checks) {
+        return new CheckRound(this::remote, caller).start(checks);
     }
 
     RemoteReplicaSet remote(int id) {

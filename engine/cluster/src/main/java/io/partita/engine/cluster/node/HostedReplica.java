@@ -24,11 +24,15 @@ import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
+import io.partita.engine.partitions.replicaset.MarkedGroup;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
+import io.partita.engine.partitions.replicaset.WriteOrder;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.transaction.Participants;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,12 +41,13 @@ import org.jspecify.annotations.Nullable;
  * This process's replica of a set. While it leads, it takes the changes of the set into global indexes, and sends partitions to other sets
  * that are to go there.
  */
-final class HostedReplica implements WitnessedGroup.Leader, AutoCloseable {
+final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, AutoCloseable {
     /** How far the time of a set without writes falls behind before its leader closes a later one. */
     private static final long IDLE_MICROS = TimeUnit.SECONDS.toMicros(2);
 
     private final ConsensusGroup group;
     private final PausingGroup writes;
+    private final MarkedGroup marks;
     private final LongSupplier stamps;
     private final HeldViews views;
     private final ScheduledExecutorService background;
@@ -79,14 +84,16 @@ final class HostedReplica implements WitnessedGroup.Leader, AutoCloseable {
                 new StampingGroup(group, stamps), scheduler.newExecutor("pauses-" + id), scheduler, nanoTime);
         this.metadata = parts.metadata();
         this.waiting = scheduler;
+        this.marks = new MarkedGroup(
+                new WitnessedGroup(writes, this, () -> parts.sets().remote(id), scheduler), this, stamps);
         this.set = new LocalReplicaSet(
-                new WitnessedGroup(writes, this, () -> parts.sets().remote(id), scheduler),
+                marks,
                 group::readable,
                 indexes,
                 new DemandMeter(nanoTime, parts.environment().random().samples()),
                 new Participants(parts.sets(), other -> parts.metadata().state().isRetired(other)),
                 views,
-                writes);
+                new WriteOrder(marks, writes));
         this.moves = new OutgoingMoves(
                 new MoveSource(id, group::replica, group::readBarrier, parts.sets()),
                 parts.changes()::accept,
@@ -155,15 +162,50 @@ final class HostedReplica implements WitnessedGroup.Leader, AutoCloseable {
         return group.beginWitnessedBarrier(NodeIdentity.peer(witness), term);
     }
 
+    @Override
+    public long leadingTerm() {
+        return group.leadingTerm();
+    }
+
+    @Override
+    public Pending<Long> afterCommitted(LongSupplier reading) {
+        Pending<@Nullable Void> barrier = group.beginCommitBarrier();
+        CompletableFuture<Long> read = new CompletableFuture<>();
+        barrier.onEnd(() -> read.complete(reading.getAsLong()));
+        return Pending.deferred(() -> {
+            long value = waiting.await(Pending.from(read));
+            barrier.get();
+            return value;
+        });
+    }
+
     /** The set for a read that another member has witnessed, or null if the read needs a barrier of its own. */
     @Nullable
     ReplicaSet witnessed(HostAndPort member, long term) {
         try {
+            Runnable earlierMarks = marks.earlierMarks();
             waiting.await(beginBarrier(member, term));
+            earlierMarks.run();
             return set.afterBarrier();
         } catch (StoreException unconfirmed) {
             return null;
         }
+    }
+
+    /** Works as {@link io.partita.engine.cluster.replicaset.HostedReplicaSets#witnessedAtOnce} says. */
+    @Nullable
+    ReplicaSet witnessedAtOnce(HostAndPort member, long term) {
+        if (marks.hasMarks() || group.entriesWaiting() > 0) {
+            return null;
+        }
+        Pending<@Nullable Void> barrier = beginBarrier(member, term);
+        AtomicBoolean hasEnded = new AtomicBoolean();
+        barrier.onEnd(() -> hasEnded.set(true));
+        if (!hasEnded.get()) {
+            return null;
+        }
+        barrier.get();
+        return set.afterBarrierIfUnlocked();
     }
 
     long pausedWrites() {

@@ -137,6 +137,12 @@ final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
     }
 
     @Override
+    public @Nullable ReplicaSet witnessedAtOnce(int id, HostAndPort member, long term) {
+        HostedReplica hosted = groups.get(id);
+        return hosted == null ? null : hosted.witnessedAtOnce(member, term);
+    }
+
+    @Override
     public void close() {
         List.copyOf(groups.values()).forEach(HostedReplica::close);
     }

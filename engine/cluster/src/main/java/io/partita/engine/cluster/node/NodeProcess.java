@@ -34,6 +34,7 @@ import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.PublishedTables;
@@ -277,8 +278,7 @@ public final class NodeProcess implements AutoCloseable {
         NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
-        opened.add(
-                network.listen(request -> (ClusterHandler.takes(request) ? aboutCluster : aboutSets).handle(request)));
+        opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));
         // While this process still answers, so that others learn who leads now.
         opened.add(hosted::handOver);
         opened.add(source::stop);
@@ -393,6 +393,11 @@ public final class NodeProcess implements AutoCloseable {
     /** Where the process that leads the metadata set takes requests, as far as this one knows, or null. */
     public @Nullable HostAndPort leader() {
         return hosted.leader(ClusterState.METADATA_SET_ID);
+    }
+
+    /** The replica sets, as the router of this process reaches them. */
+    public ReplicaSets replicaSets() {
+        return sets;
     }
 
     /** The replica sets that this process leads. */

@@ -47,4 +47,13 @@ public interface HostedReplicaSets {
     default @Nullable ReplicaSet witnessed(int id, HostAndPort member, long term) {
         return null;
     }
+
+    /**
+     * The same for a check or a read of one item, if neither the barrier nor that read has to wait.
+     *
+     * @throws io.partita.engine.api.error.StoreException UNAVAILABLE if the word is not enough
+     */
+    default @Nullable ReplicaSet witnessedAtOnce(int id, HostAndPort member, long term) {
+        return null;
+    }
 }

@@ -7,9 +7,23 @@ import org.jspecify.annotations.Nullable;
 final class KnownLeader {
     private volatile @Nullable HostAndPort leader;
 
+    /** The leader that the replica of this process named when it was last asked. */
+    private volatile @Nullable HostAndPort followed;
+
+    /**
+     * The leader by the latest news. The replica of this process learns of an election before any request fails. But it may be cut off, so its word
+     * counts only when it has changed, or when no other member has said anything.
+     *
+     * @param ofOwnReplica null if this process has no replica, or that knows no leader
+     */
     @Nullable
-    HostAndPort leader() {
-        return leader;
+    HostAndPort leader(@Nullable HostAndPort ofOwnReplica) {
+        if (ofOwnReplica != null && !ofOwnReplica.equals(followed)) {
+            followed = ofOwnReplica;
+            leader = ofOwnReplica;
+        }
+        HostAndPort heard = leader;
+        return heard == null ? ofOwnReplica : heard;
     }
 
     /**

@@ -99,8 +99,7 @@ final class MemberReplicas {
     /** Who leads, as far as is known. */
     @Nullable
     HostAndPort leader() {
-        HostAndPort heard = knownLeader.leader();
-        return heard != null ? heard : caller.hosted().leader(replicaSetId);
+        return knownLeader.leader(caller.hosted().leader(replicaSetId));
     }
 
     /** This process if it has a replica, and otherwise the leader, as far as it is known. */

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -141,7 +142,18 @@ final class RemoteReplica implements ReplicaSet {
 
     @Override
     public Pending<Boolean> check(ReadCheck check) {
-        return question(new ReplicaSetRequest.CheckReads(replicaSetId, check)).map(content -> number(content) == 1);
+        return check(check, List.of(), (id, term) -> {});
+    }
+
+    /** Also asks for the terms in which the member witnesses the reads of other replica sets. */
+    Pending<Boolean> check(ReadCheck check, List<Integer> toWitness, ObjLongConsumer<Integer> terms) {
+        return question(new ReplicaSetRequest.CheckReads(replicaSetId, check, toWitness))
+                .map(content -> {
+                    ByteBuffer answer = ByteBuffer.wrap(content);
+                    boolean hasPassed = answer.getLong() == 1;
+                    toWitness.forEach(id -> terms.accept(id, answer.getLong()));
+                    return hasPassed;
+                });
     }
 
     /** Asks for the term in which the member witnesses reads, and keeps no thread waiting. */

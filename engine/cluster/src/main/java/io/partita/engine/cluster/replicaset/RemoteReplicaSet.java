@@ -177,7 +177,7 @@ public final class RemoteReplicaSet implements ReplicaSet {
      * Asks the known leader at once, or the replica of this process, however far behind it is. Only if that fails does the caller search for the leader
      * while it waits.
      */
-    private <T> Pending<T> ask(boolean atLeader, Function<HostAndPort, Pending<T>> asking) {
+    <T> Pending<T> ask(boolean atLeader, Function<HostAndPort, Pending<T>> asking) {
         HostAndPort member = atLeader ? members.leader() : members.ownOrLeader();
         Pending<T> first;
         try {
@@ -195,6 +195,10 @@ public final class RemoteReplicaSet implements ReplicaSet {
             }
             return read(true, asked -> asking.apply(asked).get());
         });
+    }
+
+    ReplicaSet replica(HostAndPort member) {
+        return members.replica(member);
     }
 
     /** The members in other processes. */

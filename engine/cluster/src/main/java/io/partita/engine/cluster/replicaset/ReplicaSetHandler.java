@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * thread waiting for the log; strong reads wait for the leader's read index.
  */
 public final class ReplicaSetHandler implements MessageHandler {
+    /** A longer check would keep the other requests of its connection waiting. */
+    private static final int MOST_BYTES_AT_ONCE = 4 << 10;
+
     private final HostedReplicaSets sets;
     private final HostAndPort self;
     private final int answerBytes;
@@ -75,6 +78,29 @@ public final class ReplicaSetHandler implements MessageHandler {
             return propose(propose);
         }
         return Pending.of(sealed(request, () -> answer(request, hosted(request))));
+    }
+
+    @Override
+    public byte @Nullable [] answerAtOnce(byte[] bytes, boolean mayUseDisk) {
+        if (bytes.length > MOST_BYTES_AT_ONCE || !ReplicaSetRequestEncoding.isOfWitness(bytes)) {
+            return null;
+        }
+        try {
+            ReplicaSetRequest request = ReplicaSetRequestEncoding.decode(bytes);
+            if (!(request instanceof ReplicaSetRequest.Witnessed witnessed)) {
+                return sealed(request, () -> answer(request, hosted(request)));
+            }
+            ReplicaSetRequest read = witnessed.read();
+            boolean isBrief = read instanceof ReplicaSetRequest.CheckReads
+                    || (mayUseDisk
+                            && read instanceof Items items
+                            && items.storageKeys().size() == 1);
+            ReplicaSet set =
+                    isBrief ? sets.witnessedAtOnce(read.replicaSetId(), witnessed.member(), witnessed.term()) : null;
+            return set == null ? null : sealed(read, () -> answer(read, set));
+        } catch (StoreException leftToHandle) {
+            return null;
+        }
     }
 
     /** The log is not waited for: the answer is made when the last command has been applied, by the thread that applied it. */
@@ -145,7 +171,7 @@ public final class ReplicaSetHandler implements MessageHandler {
             return number(
                     set.indexedPosition(position.table(), position.catchesUp()).get());
         } else if (request instanceof ReplicaSetRequest.CheckReads reads) {
-            return number(set.check(reads.check()).get() ? 1 : 0);
+            return checked(reads, set);
         } else if (request instanceof ReplicaSetRequest.Witnessed witnessed) {
             ReplicaSet current = sets.witnessed(witnessed.replicaSetId(), witnessed.member(), witnessed.term());
             return answer(witnessed.read(), current == null ? set : current);
@@ -182,6 +208,15 @@ public final class ReplicaSetHandler implements MessageHandler {
 
     private static byte[] number(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+    }
+
+    /** Whether the check has passed, and then the terms. */
+    private byte[] checked(ReplicaSetRequest.CheckReads reads, ReplicaSet set) {
+        ByteBuffer answer =
+                ByteBuffer.allocate(Long.BYTES * (1 + reads.toWitness().size()));
+        answer.putLong(set.check(reads.check()).get() ? 1 : 0);
+        reads.toWitness().forEach(id -> answer.putLong(sets.witnessTerm(id)));
+        return answer.array();
     }
 
     /** The position, and then the answer to the read. */

@@ -67,8 +67,8 @@ sealed interface ReplicaSetRequest {
     /** For the position up to which the global indexes of a table have its changes. */
     record IndexedPosition(int replicaSetId, int table, boolean catchesUp) implements ReplicaSetRequest {}
 
-    /** Asks whether optimistic reads are still current. */
-    record CheckReads(int replicaSetId, ReadCheck check) implements ReplicaSetRequest {}
+    /** Asks whether optimistic reads are still current, and for the terms of the member in some sets that the sender leads. */
+    record CheckReads(int replicaSetId, ReadCheck check, List<Integer> toWitness) implements ReplicaSetRequest {}
 
     /** A strong read or a check from a member of the set, with the term that the member had after the read began. */
     record Witnessed(HostAndPort member, long term, ReplicaSetRequest read) implements ReplicaSetRequest {

@@ -42,7 +42,7 @@ import java.util.List;
  * journal         length and bytes of both ends of the range
  * unchecked       length and bytes of the whole request
  * indexed position   id of the table; 1 byte: whether to catch up
- * check           as {@link ReadCheck} has it
+ * check           as {@link ReadCheck} has it; number and ids of the sets to witness
  * witnessed       host, port and term of the member; length and bytes of the whole request
  * leader, term    nothing
  * </pre>
@@ -82,6 +82,11 @@ final class ReplicaSetRequestEncoding {
     /** Whether some bytes are, by their kind, a request to a set. */
     static boolean isOne(byte[] bytes) {
         return bytes.length > 1 && bytes[1] >= TERM && bytes[1] <= LAST_KIND;
+    }
+
+    /** Whether some bytes are a witnessed read, or the question to a witness. */
+    static boolean isOfWitness(byte[] bytes) {
+        return bytes.length > 1 && (bytes[1] == TERM || bytes[1] == WITNESSED);
     }
 
     /**
@@ -144,6 +149,8 @@ final class ReplicaSetRequestEncoding {
         } else if (request instanceof ReplicaSetRequest.CheckReads reads) {
             ByteWriter writer = begin(CHECK_READS, reads.replicaSetId(), ROOM);
             reads.check().write(writer);
+            writer.writeVariable(reads.toWitness().size());
+            reads.toWitness().forEach(writer::writeVariable);
             return writer.toByteArray();
         } else if (request instanceof ReplicaSetRequest.Witnessed witnessed) {
             return witnessed(witnessed);
@@ -231,7 +238,9 @@ final class ReplicaSetRequestEncoding {
             case UNCHECKED -> new ReplicaSetRequest.Unchecked(innerRead(reader, COUNT));
             case INDEXED_POSITION ->
                 new ReplicaSetRequest.IndexedPosition(replicaSetId, reader.readVariableInt(), reader.readFlag());
-            case CHECK_READS -> new ReplicaSetRequest.CheckReads(replicaSetId, ReadCheck.read(reader));
+            case CHECK_READS ->
+                new ReplicaSetRequest.CheckReads(
+                        replicaSetId, ReadCheck.read(reader), reader.readList(ByteReader::readVariableInt));
             case WITNESSED ->
                 new ReplicaSetRequest.Witnessed(
                         ReplicaSetAnswer.address(reader), reader.readVariableLong(), innerRead(reader, CHECK_READS));

@@ -17,23 +17,29 @@ final class ViewStepEncoding {
     private static final int RENEW = 3;
     private static final int RELEASE = 4;
     private static final int RESUME = 5;
+    private static final int OPEN_WITHOUT_PAUSE = 6;
+    private static final int MARK = 7;
+    private static final int CHECK_MARK = 8;
 
-    private static final List<ViewStep.Basis> BASES =
-            List.of(ViewStep.Basis.COMMIT_TIME, ViewStep.Basis.OWN_MOMENT, ViewStep.Basis.COMMON_MOMENT);
+    private static final List<ViewStep.Basis> BASES = List.of(
+            ViewStep.Basis.COMMIT_TIME,
+            ViewStep.Basis.OWN_MOMENT,
+            ViewStep.Basis.COMMON_MOMENT,
+            ViewStep.Basis.MARKED_MOMENT);
 
     private ViewStepEncoding() {}
 
     static void write(ByteWriter writer, ViewStep step) {
         writer.writeSigned(step.id());
         if (step instanceof ViewStep.Open open) {
-            writer.writeByte(OPEN);
-            writer.writeVariable(open.turn().overtaken());
-            writer.writeSigned(open.turn().begunMillis());
-            open.ranges().write(writer);
-            writer.writeByte(BASES.indexOf(open.basis()));
-
-            writer.writeVariable(open.maxAge().toMillis());
-            writer.writeVariable(open.lease().toMillis());
+            writeOpen(writer, open);
+        } else if (step instanceof ViewStep.Mark mark) {
+            writer.writeByte(MARK);
+            writer.writeVariable(mark.time());
+            writer.writeVariable(mark.replicaSetIds().size());
+            mark.replicaSetIds().forEach(writer::writeVariable);
+        } else if (step instanceof ViewStep.CheckMark) {
+            writer.writeByte(CHECK_MARK);
         } else if (step instanceof ViewStep.Settle settle) {
             writer.writeByte(SETTLE);
             writer.writeVariable(settle.time());
@@ -51,13 +57,29 @@ final class ViewStepEncoding {
         }
     }
 
+    private static void writeOpen(ByteWriter writer, ViewStep.Open open) {
+        WritePauses.Turn turn = open.turn();
+        writer.writeByte(turn == null ? OPEN_WITHOUT_PAUSE : OPEN);
+        if (turn != null) {
+            writer.writeVariable(turn.overtaken());
+            writer.writeSigned(turn.begunMillis());
+        }
+        open.ranges().write(writer);
+        writer.writeByte(BASES.indexOf(open.basis()));
+        writer.writeVariable(open.maxAge().toMillis());
+        writer.writeVariable(open.lease().toMillis());
+    }
+
     static ViewStep read(ByteReader reader) {
         long id = reader.readSignedLong();
         int kind = reader.readByte();
         return switch (kind) {
-            case OPEN ->
+            case OPEN, OPEN_WITHOUT_PAUSE ->
                 new ViewStep.Open(
-                        new WritePauses.Turn(reader.readVariableInt(), reader.readSignedLong(), id),
+                        id,
+                        kind == OPEN
+                                ? new WritePauses.Turn(reader.readVariableInt(), reader.readSignedLong(), id)
+                                : null,
                         KeyRanges.read(reader),
                         readBasis(reader),
                         Duration.ofMillis(reader.readVariableInt()),
@@ -65,6 +87,8 @@ final class ViewStepEncoding {
             case SETTLE ->
                 new ViewStep.Settle(
                         id, reader.readVariableLong(), reader.readList(ByteReader::readVariableInt), reader.readFlag());
+            case MARK -> new ViewStep.Mark(id, reader.readVariableLong(), reader.readList(ByteReader::readVariableInt));
+            case CHECK_MARK -> new ViewStep.CheckMark(id);
             case SEAL -> new ViewStep.Seal(id);
             case RENEW -> new ViewStep.Renew(id);
             case RELEASE -> new ViewStep.Release(id);

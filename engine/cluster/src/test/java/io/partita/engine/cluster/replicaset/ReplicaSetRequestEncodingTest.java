@@ -70,12 +70,24 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(
                     5,
                     new ViewStep.Open(
+                            -7,
                             new WritePauses.Turn(3, 1L << 40, -7),
                             KeyRanges.of(List.of(PAGE.range())),
                             ViewStep.Basis.COMMON_MOMENT,
                             Duration.ofHours(24),
                             Duration.ofMinutes(1))),
             new ReplicaSetRequest.StepView(5, new ViewStep.Settle(-7, 1L << 50, List.of(70, 71), true)),
+            new ReplicaSetRequest.StepView(
+                    5,
+                    new ViewStep.Open(
+                            -7,
+                            null,
+                            KeyRanges.NONE,
+                            ViewStep.Basis.MARKED_MOMENT,
+                            Duration.ofHours(1),
+                            Duration.ZERO)),
+            new ReplicaSetRequest.StepView(5, new ViewStep.Mark(-7, 1L << 50, List.of(5, 300))),
+            new ReplicaSetRequest.StepView(5, new ViewStep.CheckMark(-7)),
             new ReplicaSetRequest.StepView(5, new ViewStep.Seal(-7)),
             new ReplicaSetRequest.StepView(5, new ViewStep.Resume(-7)),
             new ReplicaSetRequest.EndTransactions(5, 70),
@@ -98,7 +110,8 @@ class ReplicaSetRequestEncodingTest {
                     5,
                     new ReadCheck(
                             List.of(new ReadCheck.Read(1L << 40, KeyRanges.of(PAGE.ranges()))),
-                            List.of(new ReadCheck.Source(70, 9, KeyRanges.of(PAGE.ranges()), KeyRanges.NONE)))),
+                            List.of(new ReadCheck.Source(70, 9, KeyRanges.of(PAGE.ranges()), KeyRanges.NONE))),
+                    List.of(6, 300)),
             new ReplicaSetRequest.Witnessed(new HostAndPort("host", 8_000), 12, new Items(3, List.of(KEY), true)),
             new ReplicaSetRequest.Term(6),
             new Sizes(6, 80),

@@ -420,7 +420,7 @@ public final class Replica implements StateMachine {
                 throw e;
             }
             storedIndex = index;
-            views.record(index, writes);
+            views.record(index, writes, shares.stagedPieces());
             // A new catalog may change what is hosted here. Set 0 has items only in a store of one process, which
             // checks no reads.
             if (catalog.isStaged() || replicaSetId == 0) {

@@ -30,6 +30,7 @@ public final class HeldViews implements AutoCloseable {
         final Catalog catalog;
         final ViewStep.Basis basis;
         final WritePauses.Pause pause;
+        volatile MarkedGroup.@Nullable Mark mark;
         private final long end;
         private final long lease;
         private volatile long usedAt;

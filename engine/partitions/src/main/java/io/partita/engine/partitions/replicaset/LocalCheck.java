@@ -32,9 +32,10 @@ final class LocalCheck {
 
     private final Replica replica;
     private final Catalog catalog;
-    private final LockedReads locked;
+    private final @Nullable LockedReads locked;
 
-    LocalCheck(Replica replica, LockedReads locked) {
+    /** @param locked null if the caller has found no lock after the barrier */
+    LocalCheck(Replica replica, @Nullable LockedReads locked) {
         this.replica = replica;
         this.catalog = replica.catalog();
         this.locked = locked;
@@ -105,6 +106,9 @@ final class LocalCheck {
 
     /** Turns the committed transactions that matter to the read into recent changes. */
     private void finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
+        if (locked == null) {
+            return;
+        }
         int locks = replica.prepared().count();
         if (locks > MOST_EXAMINED_LOCKS) {
             locked.finishCommitted(items);

@@ -56,6 +56,9 @@ public final class LocalReplicaSet implements ReplicaSet {
     private final LockQueues locks;
     private final boolean isAfterBarrier;
 
+    /** Whether no item was locked after that barrier, so that no transaction has to be asked about. */
+    private final boolean wasUnlocked;
+
     /**
      * The set of a group, without a meter of demand and without expiry of views.
      *
@@ -71,7 +74,7 @@ public final class LocalReplicaSet implements ReplicaSet {
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      * @param meter measures what is asked for, or null
      * @param decisions tell strong reads what became of an item that a transaction has locked
-     * @param pauses null in a store of one replica set, whose commit times have the order of real time
+     * @param order null in a store of one process
      */
     public LocalReplicaSet(
             ReplicationGroup group,
@@ -80,18 +83,19 @@ public final class LocalReplicaSet implements ReplicaSet {
             @Nullable DemandMeter meter,
             Decisions decisions,
             HeldViews views,
-            @Nullable WritePauses pauses) {
+            @Nullable WriteOrder order) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.meter = meter;
         this.locks = new LockQueues(views.nanoTime());
-        this.locked = new LockedReads(group, replica, decisions, pauses);
-        this.views = new LocalViews(group, replica, backlog, locked, views, pauses);
+        this.locked = new LockedReads(group, replica, decisions, order == null ? null : order.pauses());
+        this.views = new LocalViews(group, replica, backlog, locked, views, order);
         this.isAfterBarrier = false;
+        this.wasUnlocked = false;
     }
 
-    private LocalReplicaSet(LocalReplicaSet set) {
+    private LocalReplicaSet(LocalReplicaSet set, boolean wasUnlocked) {
         this.group = set.group;
         this.replica = set.replica;
         this.backlog = set.backlog;
@@ -100,11 +104,17 @@ public final class LocalReplicaSet implements ReplicaSet {
         this.locked = set.locked;
         this.views = set.views;
         this.isAfterBarrier = true;
+        this.wasUnlocked = wasUnlocked;
     }
 
     /** This set for one strong read or check, whose caller has just passed the read barrier. */
     public ReplicaSet afterBarrier() {
-        return new LocalReplicaSet(this);
+        return new LocalReplicaSet(this, false);
+    }
+
+    /** The same, or null while items are locked. A check, or a read of one item, then waits for nothing. */
+    public @Nullable ReplicaSet afterBarrierIfUnlocked() {
+        return replica.get().prepared().count() == 0 ? new LocalReplicaSet(this, true) : null;
     }
 
     @Override
@@ -205,7 +215,7 @@ public final class LocalReplicaSet implements ReplicaSet {
     @Override
     public @Nullable Item get(byte[] storageKey, boolean consistent) {
         barrier(consistent);
-        PreparedItem committed = consistent ? locked.committed(storageKey) : null;
+        PreparedItem committed = consistent && !wasUnlocked ? locked.committed(storageKey) : null;
         return get(replica.get(), storageKey, committed, consistent);
     }
 
@@ -383,7 +393,7 @@ public final class LocalReplicaSet implements ReplicaSet {
             barrier.run();
             Replica now = replica.get();
             // A replica that a snapshot has replaced meanwhile lacks the latest changes.
-            return new LocalCheck(now, locked).passes(check) && now.equals(replica.get());
+            return new LocalCheck(now, wasUnlocked ? null : locked).passes(check) && now.equals(replica.get());
         });
     }
 

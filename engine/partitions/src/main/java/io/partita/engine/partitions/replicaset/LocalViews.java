@@ -7,6 +7,7 @@ import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.command.TransactionCommand.CloseTime;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
@@ -35,7 +36,7 @@ final class LocalViews {
     private final IndexBacklog backlog;
     private final LockedReads locked;
     private final HeldViews views;
-    private final @Nullable WritePauses pauses;
+    private final @Nullable WriteOrder order;
 
     /** The pauses of views that are not frozen yet, for a release that comes first. */
     private final Map<Long, WritePauses.Pause> opening = new ConcurrentHashMap<>();
@@ -46,21 +47,26 @@ final class LocalViews {
             IndexBacklog backlog,
             LockedReads locked,
             HeldViews views,
-            @Nullable WritePauses pauses) {
+            @Nullable WriteOrder order) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.locked = locked;
         this.views = views;
-        this.pauses = pauses;
+        this.order = order;
     }
 
     /** The steps that block run when the caller waits, so that it can send its requests to other nodes first. */
     Pending<Long> step(ViewStep step) {
         if (step instanceof ViewStep.Open open) {
-            return pauses != null && open.basis() == Basis.COMMON_MOMENT
-                    ? openInPause(open, pauses.pause(open.ranges(), open.turn()))
+            WritePauses.Turn turn = open.turn();
+            return order != null && turn != null && open.basis() == Basis.COMMON_MOMENT
+                    ? openInPause(open, order.pauses().pause(open.ranges(), turn))
                     : Pending.deferred(() -> open(open, WritePauses.Pause.NONE));
+        } else if (step instanceof ViewStep.Mark mark) {
+            held(mark.id()).mark = marks().place(mark);
+        } else if (step instanceof ViewStep.CheckMark) {
+            return checkMark(held(step.id()));
         } else if (step instanceof ViewStep.Settle settle) {
             return Pending.deferred(() -> settle(settle));
         } else if (step instanceof ViewStep.Resume) {
@@ -120,14 +126,61 @@ final class LocalViews {
                 throw CatalogRefusals.moved();
             }
         }
-        ReplicaView view;
+        long openedAt = views.add(open, freeze(open), catalog, pause).openedAt();
+        return open.basis() == Basis.MARKED_MOMENT ? offer() : openedAt;
+    }
+
+    private ReplicaView freeze(ViewStep.Open open) {
+        KeyRanges ranges = open.ranges();
+        Replica now = replica.get();
         if (open.basis() == Basis.OWN_MOMENT) {
-            view = locked.viewOfOneMoment(open.ranges());
-        } else {
-            locked.finishCommitted(open.ranges());
-            view = replica.get().openView(open.ranges());
+            ReplicaView view = open.turn() == null ? locked.attemptView(ranges) : locked.viewOfOneMoment(ranges);
+            if (view == null) {
+                throw overtaken();
+            }
+            return view;
+        } else if (open.basis() == Basis.MARKED_MOMENT) {
+            ReplicaView view = now.openView(ranges);
+            now.prepared().matching(ranges::contains).keySet().stream()
+                    .map(now.shares()::get)
+                    .filter(Objects::nonNull)
+                    .forEach(view::dependOn);
+            return view;
+        } else if (open.turn() == null && now.prepared().has(ranges::contains)) {
+            // Marks cost less than finishing these transactions, and being overtaken by the next ones.
+            throw overtaken();
         }
-        return views.add(open, view, catalog, pause).openedAt();
+        locked.finishCommitted(ranges);
+        return replica.get().openView(ranges);
+    }
+
+    private static StoreException overtaken() {
+        return new StoreException(
+                ErrorCode.TRANSACTION_CONFLICT,
+                "Writes overtake it, because a replica set answers too slowly; try again, or look for an overloaded node");
+    }
+
+    private MarkedGroup marks() {
+        return Objects.requireNonNull(order, "a mark in a store of one process").marks();
+    }
+
+    private long offer() {
+        return marks().offer(replica.get().time());
+    }
+
+    private Pending<Long> checkMark(HeldViews.Held held) {
+        return decidingMark(held)
+                .isOvertaken(held.view::latestCommit)
+                .map(isOvertaken -> isOvertaken ? -offer() : offer());
+    }
+
+    /** The mark of a view. It says nothing about a transaction that a replica set without the mark can commit. */
+    private static MarkedGroup.Mark decidingMark(HeldViews.Held held) {
+        MarkedGroup.Mark mark = held.mark;
+        if (mark == null || !held.view.isDecidedBy(mark.step.replicaSetIds())) {
+            throw overtaken();
+        }
+        return mark;
     }
 
     private List<Partition> served(Catalog catalog, KeyRange range) {
@@ -141,7 +194,9 @@ final class LocalViews {
     private long settle(ViewStep.Settle settle) {
         HeldViews.Held held = held(settle.id());
         long time = Math.max(settle.time(), held.view.openedAt());
-        if (held.basis == Basis.COMMON_MOMENT && pauses != null) {
+        if (held.basis == Basis.MARKED_MOMENT) {
+            settleAtMark(held, time);
+        } else if (held.basis == Basis.COMMON_MOMENT && order != null) {
             confirm(held.view, time);
         } else if (held.basis != Basis.OWN_MOMENT) {
             held.view.setTime(time);
@@ -159,18 +214,26 @@ final class LocalViews {
         return settle.seals() ? seal(held) : 0;
     }
 
+    private void settleAtMark(HeldViews.Held held, long time) {
+        decidingMark(held).confirm();
+        held.view.setTime(time);
+        locked.finishUpTo(held.view.ranges(), time);
+        // Only now has the view seen all transactions that were prepared before the mark.
+        MarkedGroup.Mark unused = decidingMark(held);
+    }
+
     /** Checks that the frozen items are still the committed ones. All views are frozen by now, so if each passes, they were current together. */
     private void confirm(ReplicaView view, long time) {
-        if (replica.get().time() < time) {
+        if (view.isOvertaken()) {
+            throw overtaken();
+        } else if (replica.get().time() < time) {
             group.apply(new CloseTime(time));
         } else {
             group.readBarrier();
         }
         locked.finishCommitted(view.ranges(), time);
         if (view.isOvertaken()) {
-            throw new StoreException(
-                    ErrorCode.TRANSACTION_CONFLICT,
-                    "Writes overtake it, because a replica set answers too slowly; try again, or look for an overloaded node");
+            throw overtaken();
         }
         view.setTime(time);
     }

@@ -107,7 +107,8 @@ final class LockedReads {
      * Returns null if the frozen state may lack a write of its moment. A transaction commits with its last preparation, perhaps in another set, so its
      * commit time does not say whether that was before the state was frozen.
      */
-    private @Nullable ReplicaView attemptView(KeyRanges ranges) {
+    @Nullable
+    ReplicaView attemptView(KeyRanges ranges) {
         finishCommitted(ranges);
         ReplicaView view = replica.get().openView(ranges);
         try {

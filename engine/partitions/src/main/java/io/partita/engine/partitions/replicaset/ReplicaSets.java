@@ -1,5 +1,10 @@
 package io.partita.engine.partitions.replicaset;
 
+import io.partita.engine.api.Pending;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
 /** The replica sets of a cluster, by their ids. */
 @FunctionalInterface
 public interface ReplicaSets {
@@ -10,4 +15,11 @@ public interface ReplicaSets {
      * @throws io.partita.engine.api.error.StoreException UNAVAILABLE if none is known
      */
     ReplicaSet set(int id);
+
+    /** Starts the checks of an optimistic read, by replica set. The caller waits for the answers in their order. */
+    default List<Pending<Boolean>> check(Map<Integer, ReadCheck> checks) {
+        List<Pending<Boolean>> answers = new ArrayList<>(checks.size());
+        checks.forEach((id, check) -> answers.add(set(id).check(check)));
+        return answers;
+    }
 }

@@ -91,7 +91,7 @@ final class RangeValidation {
         };
         reads.queries().forEach(query -> use.accept(query.table(), query.index()));
         reads.scans().forEach(scan -> use.accept(scan.table(), scan.index()));
-        // The guards keep the ranges as they are, so no other write has to pause.
+        // The guards keep the ranges as they are, so the snapshot needs no moment.
         Supplier<Snapshots.Scope> scope = () -> snapshots.of(indexes).get().byCommitTime();
         boolean unused = snapshots.briefly(scope, now -> {
             Comparison comparison = new Comparison(reads.snapshot(), now);

@@ -174,8 +174,7 @@ final class ReadAttempt {
 
     /** Asks all replica sets at once whether the reads are still current. */
     boolean isConfirmed() {
-        List<Pending<Boolean>> answers = new ArrayList<>();
-        checks().forEach((id, check) -> answers.add(sets.set(id).check(check)));
+        List<Pending<Boolean>> answers = sets.check(checks());
         // Every check runs to its end, because it finishes the transactions that would overtake the next attempt.
         boolean isConfirmed = true;
         for (Pending<Boolean> answer : answers) {

@@ -77,7 +77,7 @@ public final class RoutedStore implements ItemStore {
             LongSupplier snapshotIds) {
         Tables named = new Tables(catalog);
         WriteProposals proposals = new WriteProposals(sets);
-        this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now, coordinator.isAlone());
+        this.snapshots = new Snapshots(named, sets, snapshotIds, tables::now, coordinator);
         this.itemReads = new ItemReads(named, sets, snapshots);
         this.pageReads = new PageReads(named, sets, snapshots, freshIndexes, coordinator.isAlone());
         this.itemWrites = new ItemWrites(named, proposals);
@@ -150,7 +150,7 @@ public final class RoutedStore implements ItemStore {
         return snapshots.cut(tableIds, earliest, true, lease);
     }
 
-    /** The same, but writes pause for it, so that it is also the state of one moment if clocks differ. */
+    /** The same, but it is also the state of one moment if clocks differ. */
     public Cut cutAtOneMoment(Collection<Integer> tableIds, long earliest, Duration lease) {
         return snapshots.cut(tableIds, earliest, false, lease);
     }

@@ -7,9 +7,11 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.keyspace.KeyRanges;
+import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
+import io.partita.engine.partitions.transaction.Coordinator;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -18,13 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,16 +46,18 @@ final class Snapshots {
     private final LongSupplier ids;
     private final InstantSource clock;
     private final OptimisticReads optimistic;
+    private final Coordinator coordinator;
     private final boolean isEmbedded;
 
-    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock, boolean isEmbedded) {
+    Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock, Coordinator coordinator) {
+        this.coordinator = coordinator;
         this.tables = tables;
         this.scopes = new SnapshotScopes(tables);
         this.sets = sets;
         this.ids = ids;
         this.clock = clock;
         this.optimistic = new OptimisticReads(tables, sets, ids);
-        this.isEmbedded = isEmbedded;
+        this.isEmbedded = coordinator.isAlone();
     }
 
     /**
@@ -68,21 +73,28 @@ final class Snapshots {
             this(ranges.bySet(), Map.of(), false);
         }
 
+        /** With empty views in the other replica sets that take part in transactions. */
+        Scope with(TokenHomes homes) {
+            Map<Integer, KeyRanges> all = new TreeMap<>(ranges);
+            Stream.concat(homes.current().stream(), homes.earlier().stream())
+                    .forEach(id -> all.putIfAbsent(id, KeyRanges.NONE));
+            return new Scope(all, indexed, isByCommitTime);
+        }
+
         Scope byCommitTime() {
             return new Scope(ranges, indexed, true);
         }
     }
 
     Snapshot open(SnapshotRequest request) {
-        UnaryOperator<Scope> basis =
-                request.pausesWrites() || isEmbedded ? UnaryOperator.identity() : Scope::byCommitTime;
+
         if (request.indexes() != null) {
-            return open(() -> basis.apply(scopes.of(request.indexes())), request.maxAge(), request.lease());
+            return open(of(request.indexes()), request.maxAge(), request.lease());
         }
         AtomicReference<Catalog> before = new AtomicReference<>();
         Set<Integer> away = new HashSet<>();
         Supplier<Scope> all = () -> {
-            Scope scope = basis.apply(scopes.ofAllTables(away));
+            Scope scope = scopes.ofAllTables(away);
             before.set(tables.known());
             return scope;
         };
@@ -127,9 +139,12 @@ final class Snapshots {
                     "This cluster has no snapshots until all its nodes run release 0.3.0 or a later one");
         }
         for (int attempt = 1; ; attempt++) {
-            SnapshotOpening opening = new SnapshotOpening(sets, ids, scope.get(), earliest, maxAge, lease);
+            SnapshotOpening opening =
+                    new SnapshotOpening(sets, ids, scope.get(), new SnapshotOpening.Times(earliest, maxAge, lease));
             try {
-                return opening.open(clock.millis());
+                return isEmbedded || !tables.checksReads()
+                        ? opening.open(clock.millis())
+                        : opening.openBesideWrites(coordinator::tokenHomes, clock.millis());
             } catch (StoreException failure) {
                 boolean goesOn = opening.mayPass(failure)
                         || opening.away(failure).stream().anyMatch(leavesOut);

@@ -70,7 +70,7 @@ final class Tables {
         return source.catalog();
     }
 
-    /** Whether all nodes know the requests of {@link OptimisticReads}. */
+    /** Whether all nodes know the requests of {@link OptimisticReads}, and marks. */
     boolean checksReads() {
         return source.featureLevel() >= FeatureLevel.ORDERED_KEYS;
     }

@@ -194,7 +194,7 @@ final class ShareCommitTest {
                     .range(cluster.partition(keys.get(id - 1)).range())));
             ViewStep own = next < 2
                     ? new ViewStep.Open(
-                            new WritePauses.Turn(0, 0, 1), ranges, ViewStep.Basis.COMMIT_TIME, PATIENCE, PATIENCE)
+                            1, new WritePauses.Turn(0, 0, 1), ranges, ViewStep.Basis.COMMIT_TIME, PATIENCE, PATIENCE)
                     : new ViewStep.Settle(1, time, List.of(), true);
             time = Math.max(time, cluster.sets.get(id).step(own).get());
         }

@@ -315,6 +315,7 @@ final class SnapshotOrderTest {
         ReplicaSet set = scene.cluster.sets.get(1);
         byte[] key = scene.cluster.table.items().keyOf(scene.key(1, 0));
         ViewStep open = new ViewStep.Open(
+                1,
                 new WritePauses.Turn(0, 0, 1),
                 KeyRanges.of(List.of(KeyRange.ofKey(key))),
                 ViewStep.Basis.COMMON_MOMENT,

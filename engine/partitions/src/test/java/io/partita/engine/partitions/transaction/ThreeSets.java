@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.transaction;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
@@ -21,11 +22,12 @@ import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
+import io.partita.engine.partitions.replicaset.MarkedGroup;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.WriteOrder;
 import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.engine.partitions.replication.GroupLimits;
-import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.routing.FixedTables;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -77,8 +80,11 @@ final class ThreeSets {
             Replica replica = Replica.open(stores.get(), id);
             replicas.add(replica);
             views.add(new HeldViews(nanos::get, () -> {}));
-            ReplicationGroup group =
-                    new StampingGroup(new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> clocks[own]);
+            LongSupplier clock = () -> clocks[own];
+            MarkedGroup group = new MarkedGroup(
+                    new StampingGroup(new SingleReplicaGroup(replica, GroupLimits.DEFAULT), clock),
+                    new OnlyMember(),
+                    clock);
             sets.add(new LocalReplicaSet(
                     group,
                     () -> replica,
@@ -86,7 +92,7 @@ final class ThreeSets {
                     null,
                     participants,
                     views.get(id),
-                    (ranges, turn) -> pause()));
+                    new WriteOrder(group, (ranges, turn) -> pause())));
         }
         List<IndexDefinition> indexes = List.of(
                 Samples.local("local", "n", AttributeType.N, IndexProjection.ALL),
@@ -98,6 +104,19 @@ final class ThreeSets {
         apply(2, new CatalogCommand.AdoptTable(table));
         recovery = new Recovery(sets::get, replicas.get(0)::catalog, nanos::get);
         shareRecovery = new ShareRecovery(participants, nanos::get);
+    }
+
+    /** It always leads, and applies each command as it is proposed. */
+    private static final class OnlyMember implements MarkedGroup.Member {
+        @Override
+        public long leadingTerm() {
+            return 1;
+        }
+
+        @Override
+        public Pending<Long> afterCommitted(LongSupplier reading) {
+            return Pending.deferred(reading::getAsLong);
+        }
     }
 
     /** Holds no write back, as after a change of leaders. Views have to be right all the same. */

@@ -128,9 +128,7 @@ public final class RemoteSnapshots implements AutoCloseable {
             });
             json.writeEndArray();
         }
-        if (!request.pausesWrites()) {
-            json.writeFieldName("PauseWrites").writeValue(false);
-        }
+
         json.writeFieldName("MaxAgeSeconds")
                 .writeValue(Math.max(1, request.maxAge().toSeconds()));
         return json.writeEndObject().getBytes();

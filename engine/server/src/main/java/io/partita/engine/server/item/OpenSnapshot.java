@@ -48,8 +48,7 @@ final class OpenSnapshot implements Operation {
 
     private static final Member<Long> MAX_AGE =
             Member.of("MaxAgeSeconds", Shapes.INTEGER).notNull().with(Constraint.atLeast(1));
-    private static final Member<Boolean> PAUSE_WRITES = Member.of("PauseWrites", Shapes.FLAG);
-    private static final Structure REQUEST = Structure.of("OpenSnapshotInput", TABLES, MAX_AGE, PAUSE_WRITES);
+    private static final Structure REQUEST = Structure.of("OpenSnapshotInput", TABLES, MAX_AGE);
 
     private final ItemStore store;
     private final Resources resources;
@@ -79,10 +78,7 @@ final class OpenSnapshot implements Operation {
             }
         }
         Snapshot snapshot = store.openSnapshot(new SnapshotRequest(
-                tables == null ? null : indexes,
-                Duration.ofSeconds(request.require(MAX_AGE)),
-                LEASE,
-                request.get(PAUSE_WRITES, true)));
+                tables == null ? null : indexes, Duration.ofSeconds(request.require(MAX_AGE)), LEASE));
         // Clients take the first tag for the id, and tags are sorted by name.
         Map<String, String> tags = new HashMap<>(Map.of("Snapshot", snapshot.id()));
         Set<Long> layouts = snapshot.layouts();

@@ -106,7 +106,7 @@ class ClusterReadsTest {
                 Connection transaction = connect("");
                 Connection driver = connect("&execution=driver")) {
             transaction.setAutoCommit(false);
-            beside("", number -> "INSERT INTO sales VALUES (" + (1_000 + number) + ", 0, -1)", () -> {
+            beside(number -> "INSERT INTO sales VALUES (" + (1_000 + number) + ", 0, -1)", () -> {
                 for (String query : List.of(BY_MAIL, BY_BUYER, JOIN, NEWEST)) {
                     assertThat(run(session, query)).isNotEmpty().isEqualTo(run(transaction, query));
                 }
@@ -121,20 +121,16 @@ class ClusterReadsTest {
     @Test
     void rowsThatChangeAllTheTimeAreReadInOneState() throws Exception {
         try (Connection connection = connect("")) {
-            beside(
-                    "",
-                    number -> TRANSFER,
-                    () -> assertThat(run(connection, TOTAL)).containsExactly(300));
+            beside(number -> TRANSFER, () -> assertThat(run(connection, TOTAL)).containsExactly(300));
         }
     }
 
     @Test
-    void withoutPausesAReadOnlyTransactionStillSeesWholeTransactions() throws Exception {
-        long paused = pausedWrites();
-        try (Connection connection = connect("&pauseWrites=false")) {
+    void aReadOnlyTransactionSeesWholeTransactions() throws Exception {
+        try (Connection connection = connect("")) {
             connection.setReadOnly(true);
             connection.setAutoCommit(false);
-            beside("&pauseWrites=false", number -> TRANSFER, () -> {
+            beside(number -> TRANSFER, () -> {
                 List<Object> stocks = run(connection, "SELECT stock FROM goods ORDER BY id");
                 assertThat(run(connection, TOTAL)).containsExactly(300);
                 assertThat(run(connection, BY_BUYER)).hasSize(10);
@@ -143,7 +139,6 @@ class ClusterReadsTest {
                 connection.commit();
             });
         }
-        assertThat(pausedWrites()).isEqualTo(paused);
     }
 
     @Test
@@ -178,10 +173,10 @@ class ClusterReadsTest {
     }
 
     /** Repeats a reading until another connection has done thirty writes. */
-    private static void beside(String properties, IntFunction<String> write, Reading reading) throws Exception {
+    private static void beside(IntFunction<String> write, Reading reading) throws Exception {
         reading.run();
         FutureTask<Boolean> writer = new FutureTask<>(() -> {
-            try (Connection connection = connect(properties)) {
+            try (Connection connection = connect("")) {
                 for (int number = 0; number < 30; number++) {
                     run(connection, write.apply(number));
                 }

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.partition.PartitionCount;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -227,17 +229,21 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         // The records of a dropped index have to be removed too, or the next leader would replay them into a new index.
         boolean removesRecords = table != null && table.globalIndexes().isEmpty();
         boolean isCaughtUp = true;
-        for (Partition partition : source.partitions(id)) {
-            long target = source.changes().last(partition.id());
-            PartitionMaintenance maintenance = maintenance(partition.id());
+        // The changes that arrive while it waits for one partition do not count for the next.
+        Map<Integer, Long> targets = new LinkedHashMap<>();
+        source.partitions(id)
+                .forEach(each -> targets.put(each.id(), source.changes().last(each.id())));
+        for (int partition : targets.keySet()) {
+            long target = targets.get(partition);
+            PartitionMaintenance maintenance = maintenance(partition);
+            BooleanSupplier isBehind = () -> !maintenance.hasTakenIn(target)
+                    || (removesRecords && source.changes().backlog(partition) > 0);
             // If it is idle another thread has taken in what there was; the other partitions are to be waited for all
             // the same.
             Turn turn = Turn.TAKEN;
-            while (turn == Turn.TAKEN
-                    && (!maintenance.hasTakenIn(target)
-                            || (removesRecords && source.changes().backlog(partition.id()) > 0))) {
+            while (turn == Turn.TAKEN && isBehind.getAsBoolean()) {
                 long left = patience.toNanos() - (waits.nanoTime().getAsLong() - start);
-                turn = left <= 0 ? Turn.FAILED : advance(partition.id(), left);
+                turn = left <= 0 ? Turn.FAILED : advance(partition, left, isBehind);
             }
             if (turn == Turn.FAILED) {
                 return false;
@@ -262,7 +268,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         long start = waits.nanoTime().getAsLong();
         while (!isShort(partition)) {
             long left = bounds.backlogWait().toNanos() - (waits.nanoTime().getAsLong() - start);
-            Turn turn = left <= 0 ? Turn.FAILED : advance(partition, left);
+            Turn turn = left <= 0 ? Turn.FAILED : advance(partition, left, () -> !isShort(partition));
             if (turn == Turn.IDLE) {
                 // The changes have been taken in, and are only yet to be removed here.
                 return;
@@ -286,9 +292,9 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
      * Moves the changes of a partition on, or those that they have to wait for. What will not be better later is thrown: an index that can
      * never catch up must not look like one that only lags.
      */
-    private Turn advance(int partition, long nanos) {
+    private Turn advance(int partition, long nanos, BooleanSupplier isNeeded) {
         try {
-            return maintenance(source.firstBefore(partition)).advanceWithin(nanos) ? Turn.TAKEN : Turn.IDLE;
+            return maintenance(source.firstBefore(partition)).advanceWithin(nanos, isNeeded) ? Turn.TAKEN : Turn.IDLE;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Turn.FAILED;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
+import java.util.function.BooleanSupplier;
 
 /**
  * Takes the changes of one partition of a table into the table's global indexes, in order. Any thread may move it
@@ -52,26 +53,30 @@ final class PartitionMaintenance {
 
     /** Moves on by some changes unless another thread is at it; false if there was nothing to do, or no turn to have. */
     boolean tryAdvance() {
-        if (!lock.tryLock()) {
-            return false;
-        }
         try {
-            return advance();
-        } finally {
-            lock.unlock();
+            // Unlike a plain tryLock, this does not pass the threads that wait. Steady writes would otherwise starve
+            // them.
+            return lock.tryLock(0, TimeUnit.NANOSECONDS) && advanceInTurn(() -> true);
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
     /**
      * Moves on by some changes, or waits while another thread does, until the time is up; false if there was nothing to do, though
      * this replica may have yet to apply what was done.
+     *
+     * @param isNeeded asked after the wait, because the other thread may have done enough
      */
-    boolean advanceWithin(long nanos) throws InterruptedException {
-        if (!lock.tryLock(nanos, TimeUnit.NANOSECONDS)) {
-            return true;
-        }
+    boolean advanceWithin(long nanos, BooleanSupplier isNeeded) throws InterruptedException {
+        return !lock.tryLock(nanos, TimeUnit.NANOSECONDS) || advanceInTurn(isNeeded);
+    }
+
+    /** The caller has taken the lock, which this releases. */
+    private boolean advanceInTurn(BooleanSupplier isNeeded) {
         try {
-            return advance();
+            return !isNeeded.getAsBoolean() || advance();
         } finally {
             lock.unlock();
         }

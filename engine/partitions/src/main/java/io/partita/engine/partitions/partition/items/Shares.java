@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.partitions.command.ShareState;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
@@ -7,6 +8,7 @@ import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +33,7 @@ public final class Shares {
     private final Map<TransactionId, KeyRanges> guards = new HashMap<>();
 
     private final Set<TransactionId> touched = new HashSet<>();
+    private final List<Share> pieces = new ArrayList<>();
 
     private Shares() {}
 
@@ -63,6 +66,11 @@ public final class Shares {
         return staged.get(id);
     }
 
+    /** The shares as they were after each piece that the staged batch prepares. */
+    public List<Share> stagedPieces() {
+        return pieces;
+    }
+
     public int stagedCount() {
         return staged.size();
     }
@@ -77,6 +85,9 @@ public final class Shares {
 
     public void stage(StagedWrites writes, Share share) {
         writes.batch().put(row(share.id()), share.encode());
+        if (share.state() == ShareState.PREPARING || share.state() == ShareState.PREPARED) {
+            pieces.add(share);
+        }
         touched.add(share.id());
         set(share.id(), share);
     }
@@ -97,6 +108,7 @@ public final class Shares {
         if (!touched.isEmpty()) {
             touched.forEach(id -> committed.compute(id, (same, old) -> staged.get(id)));
             touched.clear();
+            pieces.clear();
         }
     }
 
@@ -104,6 +116,7 @@ public final class Shares {
     public void discard() {
         touched.forEach(id -> set(id, committed.get(id)));
         touched.clear();
+        pieces.clear();
     }
 
     private static byte[] row(TransactionId id) {

@@ -8,6 +8,7 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.items.PreparedItems;
+import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.sizes.PartitionSize;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
@@ -16,10 +17,12 @@ import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +54,21 @@ public final class ReplicaView implements AutoCloseable {
         private long time = Long.MAX_VALUE;
         private long bytes;
 
+        /** The participants of the transactions that have locked items of the ranges. */
+        private final Set<Integer> participants = new HashSet<>(0);
+
+        private long latestCommit;
+
+        /** Whether a transaction of the ledger has written an item, which has no commit time then. */
+        private boolean hasTimeless;
+
         Recorder(KeyRanges ranges) {
             this.ranges = ranges;
         }
 
         /** @param index of the last command of the batch */
-        synchronized void record(long index, StagedWrites writes) {
+        synchronized void record(long index, StagedWrites writes, List<Share> pieces) {
+            pieces.forEach(this::notePiece);
             List<WriteBatch.Change> batch = writes.batch().changes();
             for (int i = 0; i < batch.size() && bytes <= MOST_UNSORTED_BYTES; i++) {
                 WriteBatch.Change change = batch.get(i);
@@ -64,9 +76,21 @@ public final class ReplicaView implements AutoCloseable {
                         && change.kind() != WriteBatch.Kind.DELETE_RANGE
                         && ranges.contains(change.key())) {
                     changes.add(new Recorded(index, writes.timeOf(i), change));
+                    if (change.key()[0] == Space.ITEMS.code()) {
+                        latestCommit = Math.max(latestCommit, writes.timeOf(i));
+                        hasTimeless |= writes.timeOf(i) == 0;
+                    }
                     byte[] value = change.operand();
                     bytes += time < Long.MAX_VALUE ? 0 : change.key().length + (value == null ? 0 : value.length);
                 }
+            }
+        }
+
+        /** Any preparation may be the last one of a transaction that has items of the snapshot in another replica set. */
+        private synchronized void notePiece(Share share) {
+            latestCommit = Math.max(latestCommit, share.time() + 1);
+            if (share.storageKeys().stream().anyMatch(ranges::contains)) {
+                participants.addAll(share.plan().participants());
             }
         }
     }
@@ -93,6 +117,27 @@ public final class ReplicaView implements AutoCloseable {
     /** The time of the replica set when the view was opened. Its own time cannot be earlier. */
     public long openedAt() {
         return openedAt;
+    }
+
+    /** The highest commit time that the writes and preparations since the opening may stand for. Ask before {@link #setTime}. */
+    public long latestCommit() {
+        synchronized (recorder) {
+            return recorder.bytes > MOST_UNSORTED_BYTES ? Long.MAX_VALUE : recorder.latestCommit;
+        }
+    }
+
+    /** Notes a transaction that had locked items of the ranges before the opening. */
+    public void dependOn(Share share) {
+        synchronized (recorder) {
+            recorder.participants.addAll(share.plan().participants());
+        }
+    }
+
+    /** Whether the logs of some replica sets alone decide when its items change. */
+    public boolean isDecidedBy(List<Integer> replicaSetIds) {
+        synchronized (recorder) {
+            return !recorder.hasTimeless && replicaSetIds.containsAll(recorder.participants);
+        }
     }
 
     /** Whether an item may have been written since the state was frozen. Ask before {@link #setTime}. */

@@ -2,10 +2,12 @@ package io.partita.engine.partitions.partition.views;
 
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedStore;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
@@ -58,9 +60,9 @@ public final class ViewSource {
     }
 
     /** The batch is in the store. The views get it before the locks that it ends are gone from memory. */
-    public void record(long index, StagedWrites writes) {
+    public void record(long index, StagedWrites writes, List<Share> pieces) {
         if (!recorders.isEmpty()) {
-            recorders.forEach(recorder -> recorder.record(index, writes));
+            recorders.forEach(recorder -> recorder.record(index, writes, pieces));
         }
     }
 
