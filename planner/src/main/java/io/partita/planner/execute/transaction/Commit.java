@@ -119,7 +119,7 @@ public final class Commit {
         }
     }
 
-    /** Two commits that require the same parent lock it in turn, as does the holder of its row lock. The one that finds it locked has written nothing, and comes again. */
+    /** Two commits that require the same parent may lock it in turn, as does the holder of its row lock. The one that finds it locked has written nothing, and comes again. */
     private Consumed commit(ItemStore store, TransactWriteRequest sent, BooleanSupplier pause) {
         while (true) {
             try {

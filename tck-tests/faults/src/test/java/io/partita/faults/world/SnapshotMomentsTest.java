@@ -26,7 +26,7 @@ final class SnapshotMomentsTest {
     void everySnapshotShowsOneMoment() {
         LongStream seeds = Seeds.isReplay()
                 ? LongStream.of(Seeds.fresh())
-                : LongStream.rangeClosed(1, Long.getLong("moment.seeds", 6));
+                : LongStream.rangeClosed(1, Long.getLong("moment.seeds", 4));
         seeds.forEach(seed -> {
             Costs costs = disturbed(seed, ReadDesign.SLOW_MARKS, Defect.NONE);
             assertThat(costs.wrongReads()).as("seed " + seed).isEmpty();

@@ -27,24 +27,21 @@ final class ShareCommandEncoding {
     private static final int IN_EPOCH = 109;
     private static final int CHECK_TOKEN = 110;
     private static final int REPORT_REMAINS = 111;
+    private static final int PREPARE_CHILDREN = 117;
     private static final int ROOM = 128;
 
     private ShareCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind >= PREPARE_SHARE && kind <= REPORT_REMAINS;
+        return (kind >= PREPARE_SHARE && kind <= REPORT_REMAINS) || kind == PREPARE_CHILDREN;
     }
 
     static ByteWriter write(TransactionCommand command) {
         ByteWriter writer;
         if (command instanceof PrepareShare prepare) {
-            List<byte[]> writes = TransactionCommandEncoding.encoded(prepare.writes());
-            writer = Envelope.begin(PREPARE_SHARE, ROOM + ItemLists.room(writes));
-            prepare.id().write(writer);
-            prepare.plan().write(writer);
-            writer.writeList(writes);
-            prepare.guards().write(writer);
-            RepeatableRequest.writeOptional(writer, prepare.request());
+            writer = write(PREPARE_SHARE, prepare);
+        } else if (command instanceof TransactionCommand.PrepareChildren children) {
+            writer = write(PREPARE_CHILDREN, children.piece());
         } else if (command instanceof AskShare ask) {
             writer = Envelope.begin(ASK_SHARE, ROOM);
             ask.id().write(writer);
@@ -70,6 +67,17 @@ final class ShareCommandEncoding {
         return writer;
     }
 
+    private static ByteWriter write(int kind, PrepareShare prepare) {
+        List<byte[]> writes = TransactionCommandEncoding.encoded(prepare.writes());
+        ByteWriter writer = Envelope.begin(kind, ROOM + ItemLists.room(writes));
+        prepare.id().write(writer);
+        prepare.plan().write(writer);
+        writer.writeList(writes);
+        prepare.guards().write(writer);
+        RepeatableRequest.writeOptional(writer, prepare.request());
+        return writer;
+    }
+
     private static ByteWriter write(FinishShare finish) {
         ByteWriter writer = Envelope.begin(FINISH_SHARE, ROOM);
         finish.id().write(writer);
@@ -83,13 +91,8 @@ final class ShareCommandEncoding {
 
     static TransactionCommand read(int kind, ByteReader reader) {
         return switch (kind) {
-            case PREPARE_SHARE ->
-                new PrepareShare(
-                        TransactionId.read(reader),
-                        SharePlan.read(reader),
-                        TransactionCommandEncoding.readWrites(reader),
-                        KeyRanges.read(reader),
-                        RepeatableRequest.readOptional(reader));
+            case PREPARE_SHARE -> readPiece(reader);
+            case PREPARE_CHILDREN -> new TransactionCommand.PrepareChildren(readPiece(reader));
             case ASK_SHARE -> new AskShare(TransactionId.read(reader), reader.readVariableLong(), reader.readFlag());
             case FINISH_SHARE ->
                 new FinishShare(
@@ -104,6 +107,15 @@ final class ShareCommandEncoding {
             case REPORT_REMAINS -> new ReportRemains();
             default -> throw reader.corrupt("no step of a transaction is of the kind " + kind);
         };
+    }
+
+    private static PrepareShare readPiece(ByteReader reader) {
+        return new PrepareShare(
+                TransactionId.read(reader),
+                SharePlan.read(reader),
+                TransactionCommandEncoding.readWrites(reader),
+                KeyRanges.read(reader),
+                RepeatableRequest.readOptional(reader));
     }
 
     private static TransactionCommand readStep(ByteReader reader) {

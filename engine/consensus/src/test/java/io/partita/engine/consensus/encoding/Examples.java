@@ -226,6 +226,12 @@ final class Examples {
                         WRITES,
                         KeyRanges.of(List.of(KeyRange.ofKey(KEY))),
                         REQUEST),
+                new TransactionCommand.PrepareChildren(new TransactionCommand.PrepareShare(
+                        TRANSACTION,
+                        new TransactionCommand.SharePlan(List.of(1, 300), 1, 5),
+                        WRITES,
+                        KeyRanges.NONE,
+                        null)),
                 new TransactionCommand.AskShare(TRANSACTION, TIME, true),
                 new TransactionCommand.FinishShare(TRANSACTION, TIME, 2, List.of(10, 400_000), List.of(TRANSACTION)),
                 new TransactionCommand.CloseTime(TIME),

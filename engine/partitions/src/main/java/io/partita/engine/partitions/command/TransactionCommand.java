@@ -242,6 +242,22 @@ public sealed interface TransactionCommand extends Command {
     }
 
     /**
+     * Prepares a piece of a transaction that adds children to parents. It shares two kinds of locks with others of its kind: on an item that only has to
+     * exist, and on the stamp of a parent.
+     */
+    record PrepareChildren(PrepareShare piece) implements TransactionCommand {
+        @Override
+        public List<ItemCommand> writes() {
+            return piece.writes();
+        }
+
+        @Override
+        public int weight() {
+            return piece.weight();
+        }
+    }
+
+    /**
      * Asks how far a share has come. What comes of it is {@link Result.Vote}.
      *
      * @param closed a time that the set closes first, so that a share that is prepared later commits after it; or 0

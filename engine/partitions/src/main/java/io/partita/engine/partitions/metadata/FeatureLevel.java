@@ -14,7 +14,7 @@ public final class FeatureLevel {
     /** Release 0.3.0 adds commit times, snapshots, commits without a central ledger, schema records, and reductions. */
     public static final int COMMIT_TIMES = 3;
 
-    /** Release 0.4.0 adds ordered tables and indexes, queues of locks, optimistic and witnessed reads, marks of snapshots, and expiry as a part of a transaction. */
+    /** Release 0.4.0 adds ordered tables and indexes, queues of locks, shared locks, optimistic and witnessed reads, marks of snapshots, and expiry as a part of a transaction. */
     public static final int ORDERED_KEYS = 4;
 
     /** The highest level that this program supports. */

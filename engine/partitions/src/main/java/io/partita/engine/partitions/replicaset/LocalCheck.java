@@ -125,7 +125,6 @@ final class LocalCheck {
     private boolean mayChange(byte[] storageKey, BiPredicate<@Nullable Item, @Nullable Item> matters) {
         Item before = replica.reader().get(storageKey);
         PreparedItem prepared = replica.prepared().get(storageKey);
-        return prepared == null
-                || (prepared.outcome() != PreparedItem.Outcome.KEPT && matters.test(before, prepared.after()));
+        return prepared == null || (!prepared.outcome().keepsItem() && matters.test(before, prepared.after()));
     }
 }

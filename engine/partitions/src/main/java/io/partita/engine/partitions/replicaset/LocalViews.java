@@ -118,7 +118,10 @@ final class LocalViews {
     }
 
     private long open(ViewStep.Open open, WritePauses.Pause pause) {
-        group.readBarrier();
+        // The check of a mark finds what this replica has yet to apply, and the last step confirms the leader.
+        if (open.basis() != Basis.MARKED_MOMENT) {
+            group.readBarrier();
+        }
         pause.await();
         Catalog catalog = replica.get().catalog();
         for (KeyRange range : open.ranges().list()) {

@@ -13,6 +13,7 @@ import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.TokenHomes;
+import io.partita.engine.partitions.partition.items.SharedLocks;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -208,9 +209,12 @@ public final class Coordinator {
                 && pieces.values().stream().mapToInt(List::size).sum() == 1) {
             return writeTogether(parts, home);
         }
+        boolean addsChildren = !isAlone()
+                && cluster.get().featureLevel() >= FeatureLevel.ORDERED_KEYS
+                && parts.stream().map(Part::write).anyMatch(SharedLocks::replacesStamp);
         for (int attempt = 1; ; attempt++) {
             TransactionId id = newId();
-            Result result = new ShareCommit(participants, finished, id, pieces, home, guards).commit();
+            Result result = new ShareCommit(participants, finished, id, pieces, home, guards).commit(addsChildren);
             if (!(result instanceof Result.Barred barred)) {
                 return result;
             } else if (barred.fence() < id.millis() || attempt == MOST_ATTEMPTS) {

@@ -55,6 +55,8 @@ final class ShareCommit {
     /** Whether a piece was certainly not prepared, so that the transaction can never commit. */
     private boolean isLost;
 
+    private boolean sharesLocks;
+
     /** A replica set with its pieces. */
     private static final class Participant {
 
@@ -106,8 +108,13 @@ final class ShareCommit {
         sets.computeIfAbsent(replicaSetId, added -> new Participant(added, List.of(SetWrites.empty())));
     }
 
-    /** Answers as {@link Coordinator#write} does, or with {@link Result.Claimed} or {@link Result.Barred}. */
-    Result commit() {
+    /**
+     * Answers as {@link Coordinator#write} does, or with {@link Result.Claimed} or {@link Result.Barred}.
+     *
+     * @param addsChildren whether its pieces are {@link TransactionCommand.PrepareChildren}
+     */
+    Result commit(boolean addsChildren) {
+        sharesLocks = addsChildren;
         if (!prepareAll()) {
             finish(0);
             return refusal();
@@ -175,9 +182,10 @@ final class ShareCommit {
         List<ItemCommand> writes = set.pieces.get(number).writes();
         KeyRanges ranges =
                 number == 0 ? guards.ranges().getOrDefault(set.replicaSetId, KeyRanges.NONE) : KeyRanges.NONE;
-        return number == 0 && home != null && home.replicaSetId() == set.replicaSetId
-                ? home.step(new PrepareShare(id, plan, writes, ranges, home.request()))
-                : new PrepareShare(id, plan, writes, ranges, null);
+        TokenHome here = number == 0 && home != null && home.replicaSetId() == set.replicaSetId ? home : null;
+        PrepareShare piece = new PrepareShare(id, plan, writes, ranges, here == null ? null : here.request());
+        TransactionCommand command = sharesLocks ? new TransactionCommand.PrepareChildren(piece) : piece;
+        return here == null ? command : here.step(command);
     }
 
     private void take(Participant set, SetWrites piece, Pending<Result> proposal) {

@@ -14,7 +14,9 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -168,6 +170,76 @@ class ClusterReadsTest {
         }
     }
 
+    /** Without time to wait, a commit that meets a lock would fail. */
+    @Test
+    void newChildrenOfOneParentDoNotConflict() throws Exception {
+        AtomicInteger ids = new AtomicInteger(10_000);
+        Supplier<String> insert = () -> "INSERT INTO sales VALUES (" + ids.incrementAndGet() + ", 1, -1)";
+        try (Connection alone = connect("&lockTimeout=0");
+                Connection transaction = connect("&lockTimeout=0")) {
+            transaction.setAutoCommit(false);
+            beside(number -> insert.get(), () -> {
+                run(alone, insert.get());
+                run(transaction, insert.get());
+                run(transaction, insert.get());
+                transaction.commit();
+            });
+            assertThat(run(alone, "SELECT COUNT(*) FROM sales WHERE id > 10000"))
+                    .containsExactly(ids.get() - 10_000);
+            assertThatThrownBy(() -> run(alone, "DELETE FROM buyers WHERE id = 1"))
+                    .isInstanceOfSatisfying(
+                            SQLException.class,
+                            failure -> assertThat(failure.getSQLState()).isEqualTo("23503"));
+        }
+    }
+
+    // TMP
+    @Test
+    void zTrial() throws Exception {
+        for (int kind = 0; kind < 2; kind++) {
+            int k = kind;
+            long paused = pausedWrites();
+            AtomicInteger reads = new AtomicInteger(), writes = new AtomicInteger();
+            List<FutureTask<Boolean>> all = new ArrayList<>();
+            for (int t = 0; t < 12; t++) {
+                int n = t;
+                FutureTask<Boolean> f = new FutureTask<>(() -> {
+                    try (Connection c = connect("")) {
+                        if (n >= 8) {
+                            c.setReadOnly(true);
+                            c.setAutoCommit(false);
+                        }
+                        while (writes.get() < 800) {
+                            if (n >= 8) {
+                                run(c, TOTAL);
+                                c.commit();
+                                reads.incrementAndGet();
+                            } else {
+                                int w = writes.incrementAndGet();
+                                run(
+                                        c,
+                                        k == 0
+                                                ? "UPDATE buyers SET visits = visits + 1 WHERE id = " + (20 + n)
+                                                : "INSERT INTO sales VALUES (" + -w + ", 2, -1)");
+                            }
+                        }
+                    }
+                    return true;
+                });
+                all.add(f);
+                new Thread(f).start();
+            }
+            for (var f : all) f.get();
+            System.out.println(
+                    "TRIAL " + k + " reads " + reads + " writes " + writes + " paused " + (pausedWrites() - paused));
+        }
+        try (Connection c = connect("")) {
+            long m = messages();
+            for (int i = 0; i < 200; i++) run(c, BY_BUYER);
+            System.out.println("TRIAL msgs " + (messages() - m));
+        }
+    }
+    // END
     private interface Reading {
         void run() throws SQLException;
     }

@@ -93,7 +93,7 @@ public final class ItemWriter {
     }
 
     public Result stage(long sequence, long time, ItemCommand command) {
-        Change change = change(command, null);
+        Change change = change(command, null, false);
         return command instanceof ItemCommand.MergeItem merge
                 ? merge(new ChangeRecord(sequence, change.before(), change.after(), null, time), merge)
                 : stage(sequence, time, null, change);
@@ -134,22 +134,27 @@ public final class ItemWriter {
      * What a write changes.
      *
      * @param transaction of which it is a part, or null
+     * @param sharesLocks whether it takes one of the {@link SharedLocks} if it can
      * @throws StoreException if the write is refused; TRANSACTION_CONFLICT if a transaction has locked the item, GUARDED if one guards it
      */
-    public Change change(ItemCommand command, @Nullable TransactionId transaction) {
+    public Change change(ItemCommand command, @Nullable TransactionId transaction, boolean sharesLocks) {
         boolean isPart = transaction != null;
         boolean isCheck = command instanceof ItemCommand.CheckItem;
         byte[] storageKey = command.storageKey();
         PartitionPlace place = catalog.served(storageKey);
         if (place == null || place.index() != null) {
             throw CatalogRefusals.moved();
-        } else if (prepared.holder(storageKey) != null) {
+        } else if (prepared.holder(storageKey) != null
+                && !(sharesLocks && isCheck && canShare(command) && PreparedItems.outlastsHolder(writes, storageKey))) {
             throw StoreException.conflict();
         } else if (!isCheck && shares.isGuarded(storageKey, transaction)) {
             throw CatalogRefusals.guarded();
         }
         Item before = read(storageKey);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
+        if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
+            throw StoreException.conflict();
+        }
         boolean nothing = isCheck || (before == null && after == null);
         return new Change(
                 nothing ? null : place,
@@ -176,6 +181,12 @@ public final class ItemWriter {
         }
     }
 
+    /** Whether one of the {@link SharedLocks} is enough for a write. */
+    public boolean canShare(ItemCommand command) {
+        PartitionPlace place = catalog.served(command.storageKey());
+        return place != null && SharedLocks.canShare(place.table(), command);
+    }
+
     /** Stages what a transaction has prepared, also where its partition is about to leave; where the table is gone, nothing. */
     public void stagePrepared(long sequence, long time, byte[] storageKey, PreparedItem item) {
         Item after = item.after();
@@ -197,6 +208,7 @@ public final class ItemWriter {
         if (place == null
                 || attribute == null
                 || prepared.holder(storageKey) != null
+                || prepared.isShared(storageKey)
                 || shares.isGuarded(storageKey, null)) {
             return;
         }

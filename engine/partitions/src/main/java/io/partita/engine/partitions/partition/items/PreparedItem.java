@@ -28,12 +28,24 @@ public record PreparedItem(
         PUT(1),
         DELETED(2),
         /** It is deleted, and a stream shows that as expiry. */
-        EXPIRED(3);
+        EXPIRED(3),
+        /** It has to go on existing. The lock is one of the {@link SharedLocks}. */
+        NEEDED(4),
+        /** It is a stamp, and is replaced. The lock is one of the {@link SharedLocks}. */
+        STAMPED(5);
 
         private final int code;
 
         Outcome(int code) {
             this.code = code;
+        }
+
+        public boolean keepsItem() {
+            return this == KEPT || this == NEEDED;
+        }
+
+        public boolean isShared() {
+            return this == NEEDED || this == STAMPED;
         }
 
         static @Nullable Outcome of(int code) {
@@ -63,7 +75,8 @@ public record PreparedItem(
         if (outcome == null) {
             throw reader.corrupt("its outcome is " + code);
         }
-        Item after = outcome == Outcome.PUT ? ItemEncoding.decode(reader.readBytes()) : null;
+        Item after =
+                outcome == Outcome.PUT || outcome == Outcome.STAMPED ? ItemEncoding.decode(reader.readBytes()) : null;
         reader.checkEnd();
         return new PreparedItem(id, outcome, after);
     }

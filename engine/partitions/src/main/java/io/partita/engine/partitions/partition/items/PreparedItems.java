@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,6 +47,7 @@ public final class PreparedItems {
     /** How many more items are locked with what is staged. */
     private int growth;
 
+    private final SharedLocks shared = new SharedLocks();
     private final AtomicLong lockings = new AtomicLong();
 
     private PreparedItems(OrderedStore store) {
@@ -58,11 +60,13 @@ public final class PreparedItems {
         try (OrderedStore.Entries rows = store.range(all.from(), all.to(), false)) {
             while (rows.next()) {
                 byte[] key = rows.key();
-                items.committed.put(
-                        ByteBuffer.wrap(Arrays.copyOfRange(key, PREFIX.length, key.length)),
-                        PreparedItem.decode(rows.value()).transaction());
+                byte[] lockKey = Arrays.copyOfRange(key, PREFIX.length, key.length);
+                PreparedItem lock = PreparedItem.decode(rows.value());
+                items.committed.put(ByteBuffer.wrap(lockKey), lock.transaction());
+                items.shared.add(lockKey, lock, 1);
             }
         }
+        items.shared.publish();
         items.lockings.set(items.committed.isEmpty() ? 0 : 1);
         return items;
     }
@@ -124,6 +128,17 @@ public final class PreparedItems {
         return change == null ? committed.get(key) : change.orElse(null);
     }
 
+    /** Whether an item has {@link SharedLocks}, with what is staged. They have no {@link #holder}. */
+    boolean isShared(byte[] storageKey) {
+        return shared.has(storageKey);
+    }
+
+    /** Whether an item that has a holder exists, and does so afterwards whatever becomes of the holder. */
+    static boolean outlastsHolder(StagedWrites writes, byte[] storageKey) {
+        PreparedItem lock = PreparedItem.decode(Objects.requireNonNull(writes.get(row(storageKey))));
+        return (lock.outcome().keepsItem() || lock.after() != null) && writes.get(storageKey) != null;
+    }
+
     /** Whether another transaction has locked an item in some ranges, with what is staged. */
     @SuppressWarnings("ByteBufferBackingArray") // keys are wrapped arrays
     public boolean isLockedByOthers(KeyRanges ranges, TransactionId own) {
@@ -148,6 +163,7 @@ public final class PreparedItems {
         writes.batch().put(row(storageKey), item.encode());
         staged.put(ByteBuffer.wrap(storageKey), Optional.of(item.transaction()));
         growth++;
+        shared.add(storageKey, item, 1);
         lockings.updateAndGet(number -> number | 1);
     }
 
@@ -163,7 +179,9 @@ public final class PreparedItems {
         writes.batch().delete(row(storageKey));
         staged.put(ByteBuffer.wrap(storageKey), Optional.empty());
         growth--;
-        return PreparedItem.decode(row);
+        PreparedItem item = PreparedItem.decode(row);
+        shared.add(storageKey, item, -1);
+        return item;
     }
 
     /** The batch was committed. */
@@ -176,6 +194,7 @@ public final class PreparedItems {
                     committed.remove(key);
                 }
             });
+            shared.publish();
             discard();
         }
     }
@@ -184,6 +203,7 @@ public final class PreparedItems {
     public void discard() {
         staged.clear();
         growth = 0;
+        shared.discard();
         if (committed.isEmpty()) {
             lockings.updateAndGet(number -> number + (number & 1));
         }

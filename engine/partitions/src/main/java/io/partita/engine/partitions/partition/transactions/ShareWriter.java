@@ -4,7 +4,6 @@ import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.ShareState;
@@ -59,7 +58,7 @@ final class ShareWriter {
         this.time = time;
     }
 
-    Result prepare(PrepareShare piece) {
+    Result prepare(PrepareShare piece, boolean sharesLocks) {
         Share known = shares.staged(piece.id());
         if (known == null ? !mayBegin(piece) : known.state() != ShareState.PREPARING) {
             return new Result.Barred(writes.number(FENCE));
@@ -70,15 +69,15 @@ final class ShareWriter {
             return earlier;
         }
         checkGuards(piece);
-        Result.WrittenTogether written = items.lock(piece.id(), piece.writes(), PreparedItems.MOST);
+        TransactionItems.Locked locked = items.lock(piece.id(), piece.writes(), PreparedItems.MOST, sharesLocks);
         if (request != null) {
             ledger.reserve(request, piece.id());
         }
         // The leader may not know yet that the cluster has commit times.
         time.reach(1);
-        Share share = with(known == null ? Share.empty(piece.id(), piece.plan()) : known, piece);
+        Share share = with(known == null ? Share.empty(piece.id(), piece.plan()) : known, piece, locked.keys());
         shares.stage(writes, share);
-        return new Result.Prepared(share.time(), written);
+        return new Result.Prepared(share.time(), locked.written());
     }
 
     /** A piece without content only completes a share. */
@@ -104,7 +103,7 @@ final class ShareWriter {
         }
     }
 
-    private Share with(Share share, PrepareShare piece) {
+    private Share with(Share share, PrepareShare piece, List<byte[]> lockKeys) {
         List<byte[]> storageKeys = share.storageKeys();
         int earlierPieces = share.earlierPieces();
         if (!piece.writes().isEmpty()) {
@@ -113,7 +112,7 @@ final class ShareWriter {
                 row.writeList(storageKeys);
                 writes.batch().put(pieceRow(share.id(), earlierPieces++), row.toByteArray());
             }
-            storageKeys = piece.writes().stream().map(ItemCommand::storageKey).toList();
+            storageKeys = lockKeys;
         }
         int received = share.received() + 1;
         return new Share(

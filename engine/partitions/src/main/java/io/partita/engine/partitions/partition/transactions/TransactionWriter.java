@@ -68,7 +68,7 @@ public final class TransactionWriter {
         this.versions = versions;
         this.time = time;
         this.ledger = new Ledger(writes, shares);
-        this.locks = new TransactionItems(writes, items, prepared);
+        this.locks = new TransactionItems(writes, items, prepared, time);
         this.shareWriter = new ShareWriter(catalog, writes, locks, shares, ledger, time);
     }
 
@@ -85,6 +85,8 @@ public final class TransactionWriter {
                 || command instanceof CheckToken
                 || command instanceof BeginTransaction
                 || (command instanceof PrepareShare piece && piece.request() != null)
+                || (command instanceof TransactionCommand.PrepareChildren children
+                        && children.piece().request() != null)
                 || (command instanceof WriteTogether together && together.request() != null)) {
             ledger.enter(0);
         }
@@ -95,7 +97,9 @@ public final class TransactionWriter {
         if (command instanceof WriteTogether together) {
             return write(number, together);
         } else if (command instanceof PrepareShare prepare) {
-            return shareWriter.prepare(prepare);
+            return shareWriter.prepare(prepare, false);
+        } else if (command instanceof TransactionCommand.PrepareChildren children) {
+            return shareWriter.prepare(children.piece(), true);
         } else if (command instanceof FinishShare finish) {
             return shareWriter.finish(number, finish);
         } else if (command instanceof AskShare ask) {
@@ -133,7 +137,8 @@ public final class TransactionWriter {
 
     private Result stageOfLedger(long number, TransactionCommand command) {
         if (command instanceof PrepareItems prepare) {
-            return locks.lock(prepare.id(), prepare.writes(), PreparedItems.MOST_OF_LEDGER);
+            return locks.lock(prepare.id(), prepare.writes(), PreparedItems.MOST_OF_LEDGER, false)
+                    .written();
         } else if (command instanceof FinishItems finish) {
             // Its replica sets have agreed on no time.
             locks.finish(number, 0, finish);
@@ -165,7 +170,7 @@ public final class TransactionWriter {
         if (earlier != null) {
             return earlier;
         }
-        List<Change> changes = locks.plan(together.id(), together.writes());
+        List<Change> changes = locks.plan(together.id(), together.writes(), false);
         long commitTime = time.next();
         List<Written> written = new ArrayList<>(changes.size());
         for (int i = 0; i < changes.size(); i++) {
