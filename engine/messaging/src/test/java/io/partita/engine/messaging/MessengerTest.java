@@ -25,6 +25,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MessengerTest {
@@ -69,6 +70,28 @@ class MessengerTest {
                     "all sent bytes are received",
                     () -> exchange.messenger().counters().bytesSent()
                             == exchange.listener().counters().bytesReceived());
+        }
+    }
+
+    @Test
+    void aRequestThatIsAnsweredAtOnceStaysOnTheThreadOfItsConnection() {
+        MessageHandler threadNames = new MessageHandler() {
+            @Override
+            public Pending<byte[]> handle(byte[] request) {
+                return Pending.of(Exchange.bytes(Thread.currentThread().getName()));
+            }
+
+            @Override
+            public byte @Nullable [] answerAtOnce(byte[] request, boolean mayUseDisk) {
+                return request.length == 1 && mayUseDisk ? handle(request).get() : null;
+            }
+        };
+        try (Exchange exchange = Exchange.of(threadNames, Exchange.OPTIONS)) {
+            assertThat(List.of(exchange.ask("a"), exchange.ask("b")))
+                    .allMatch(name -> name.startsWith("partita-listener"));
+            assertThat(exchange.ask("longer")).startsWith("pool");
+            assertThat(exchange.listener().counters().answers()).isEqualTo(3);
+            assertThat(exchange.listener().counters().underWay()).isZero();
         }
     }
 

@@ -41,6 +41,7 @@ public final class VirtualLock implements Lock {
     }
 
     @Override
+    @SuppressWarnings("CollectionUndefinedEquality") // a turn equals only itself
     public boolean tryLock(long time, TimeUnit unit) {
         if (!held || time <= 0) {
             return tryLock();

@@ -51,7 +51,7 @@ final class OptimisticReadsTest {
 
     @Test
     void anIndexThatCountsAsUpToDateTooEarlyIsFound() {
-        isFound(new UnawaitedIndex(), 6);
+        isFound(new UnawaitedIndex(), 7);
     }
 
     /** @param firstSeed one that has found the defect; any other only takes longer */

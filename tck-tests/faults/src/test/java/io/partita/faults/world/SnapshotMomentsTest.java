@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Snapshots beside writers that never rest: what they show, and what they cost beside their rivals. */
 final class SnapshotMomentsTest {
-    private static final int MOST_SEEDS = 20;
+    private static final int MOST_SEEDS = 200;
 
     @Test
     void everySnapshotShowsOneMoment() {
@@ -94,11 +94,17 @@ final class SnapshotMomentsTest {
         };
         System.out.println(
                 "Single writes: " + alone + "\nCommits of two items: " + trial(CounterWorld.WRITERS, world -> {}));
-        measured.apply("PAUSES_OF_KEYS by key", world -> world.readRestingRows(ReadDesign.PAUSES_OF_KEYS, true));
+        Costs ofKeys = measured.apply("PAUSES_OF_KEYS by key", world -> world.readRestingRows(ReadDesign.PAUSES_OF_KEYS, true));
+assertThat(ofKeys.pausedWrites()).isZero();
         for (ReadDesign design :
                 List.of(ReadDesign.PAUSES, ReadDesign.COMMIT_TIME, ReadDesign.MARKS, ReadDesign.OPTIMISTIC)) {
             Costs costs = measured.apply(design + " in the index", world -> world.readRestingRows(design, false));
             assertThat(costs.pausedWrites() > 0).as("%s: %s", design, costs).isEqualTo(design == ReadDesign.PAUSES);
+            if (design == ReadDesign.OPTIMISTIC) {
+                assertThat((double) (costs.messages() - alone.messages()) / costs.reads())
+                        .as("one message for each other node")
+                        .isLessThan(2.5);
+            }
         }
     }
 

@@ -17,8 +17,11 @@ import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
+import io.partita.engine.partitions.replicaset.MarkedGroup;
+import io.partita.engine.partitions.replicaset.OnlyMember;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
+import io.partita.engine.partitions.replicaset.WriteOrder;
 import io.partita.engine.partitions.replicaset.WritePauses;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
@@ -70,14 +73,15 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
             List<ScheduledExecutorService> background) {
 
         ReplicaSet hindered(ReplicaSets all) {
+            MarkedGroup marks = new MarkedGroup(group, new OnlyMember(), () -> 0);
             return new LocalReplicaSet(
-                    group,
+                    marks,
                     () -> replica,
                     maintenance,
                     meter,
                     new Participants(all, other -> false),
                     views,
-                    (ranges, turn) -> WritePauses.Pause.NONE);
+                    new WriteOrder(marks, (ranges, turn) -> WritePauses.Pause.NONE));
         }
     }
 

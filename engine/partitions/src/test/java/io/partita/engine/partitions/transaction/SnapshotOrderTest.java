@@ -19,6 +19,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.RepeatableRequest;
 import io.partita.engine.partitions.command.TransactionCommand;
@@ -32,10 +33,13 @@ import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ViewStep;
 import io.partita.engine.partitions.replicaset.WritePauses;
+import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.Cut;
+import io.partita.engine.partitions.routing.FixedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,6 +65,9 @@ final class SnapshotOrderTest {
     /** At least as many as one attempt has. */
     private static final int GAPS = 13;
 
+    /** Until shortly before the attempt that also marks the metadata set places its marks. */
+    private static final int GAPS_BEFORE_MARKS = 10;
+
     /** A transaction commits when the metadata set has prepared too. Unless it is late, it has locked its item before the read. */
     enum Write {
         SINGLE,
@@ -70,8 +77,10 @@ final class SnapshotOrderTest {
     }
 
     enum Read {
+        /** With pauses, as below feature level 4. So is a backup here. */
         SNAPSHOT,
         BACKUP,
+        MARKED_SNAPSHOT,
         SCAN,
         BATCH,
         QUERY
@@ -82,12 +91,23 @@ final class SnapshotOrderTest {
 
         private final ThreeSets cluster =
                 new ThreeSets(() -> interrupted(OrderedStore.class, OrderedStores.inMemory()));
-        private final RoutedStore router = (RoutedStore) cluster.router(cluster.sets::get, ThreeSets.NOW, STATE);
+        private final RoutedStore router;
         private IntConsumer inGap = gap -> {};
         private int gaps;
         private boolean isInGap;
 
+        private record AtLevel(Catalog catalog, int featureLevel) implements CatalogSource {}
+
         Scene(int ahead) {
+            this(ahead, FeatureLevel.CURRENT);
+        }
+
+        Scene(int ahead, int level) {
+            router = (RoutedStore) FixedTables.store(
+                    new AtLevel(cluster.replicas.get(0).catalog(), level),
+                    cluster.sets::get,
+                    false,
+                    new Coordinator(cluster.sets::get, () -> ThreeSets.NOW, () -> 1, () -> STATE));
             for (int id = 0; id < 3; id++) {
                 cluster.clocks[id] = id == ahead ? EARLY + TimeUnit.HOURS.toMicros(1) : EARLY;
                 cluster.apply(id, new TransactionCommand.CloseTime(1));
@@ -101,9 +121,13 @@ final class SnapshotOrderTest {
 
         private <T> T interrupted(Class<T> type, T part) {
             return type.cast(Proxy.newProxyInstance(
-                    type.getClassLoader(),
-                    new Class<?>[] {type},
-                    (proxy, method, arguments) -> withGaps(method.invoke(part, arguments))));
+                    type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                        try {
+                            return withGaps(method.invoke(part, arguments));
+                        } catch (InvocationTargetException failed) {
+                            throw failed.getCause();
+                        }
+                    }));
         }
 
         private Object withGaps(Object answer) {
@@ -176,7 +200,7 @@ final class SnapshotOrderTest {
 
         List<Item> read(Read read, List<PrimaryKey> keys) {
             Snapshot snapshot = switch (read) {
-                case SNAPSHOT -> open();
+                case SNAPSHOT, MARKED_SNAPSHOT -> open();
                 case BACKUP ->
                     router.cutAtOneMoment(List.of(cluster.table.id()), EARLY, HOUR)
                             .snapshot();
@@ -184,7 +208,7 @@ final class SnapshotOrderTest {
             };
             ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).in(snapshot);
             return switch (read) {
-                case SNAPSHOT, BACKUP, SCAN ->
+                case SNAPSHOT, BACKUP, MARKED_SNAPSHOT, SCAN ->
                     router.scan(new ScanRequest("table", null, 0, 1, options)).items();
                 case BATCH ->
                     router.batchGet(new BatchGetRequest("table", keys, Projection.ALL, true, snapshot))
@@ -202,6 +226,7 @@ final class SnapshotOrderTest {
         "SNAPSHOT, 1, 2",
         "SNAPSHOT, 2, 1",
         "BACKUP, 1, 2",
+        "MARKED_SNAPSHOT, 1, 2",
         "SCAN, 1, 2",
         "SCAN, 1, 1",
         "BATCH, 1, 2",
@@ -209,9 +234,12 @@ final class SnapshotOrderTest {
         "QUERY, 1, 1"
     })
     void aReadThatHasTheSecondWriteHasTheFirst(Read read, int firstSet, int secondSet) {
+        boolean pauses = read == Read.SNAPSHOT || read == Read.BACKUP;
+        boolean marks = read == Read.MARKED_SNAPSHOT;
         Set<Integer> sizes = new TreeSet<>();
         for (Schedule schedule : schedules()) {
-            Scene scene = new Scene(schedule.ahead());
+            Scene scene = new Scene(schedule.ahead(), pauses ? FeatureLevel.COMMIT_TIMES : FeatureLevel.CURRENT);
+            scene.gaps = marks ? -GAPS_BEFORE_MARKS : 0;
             // Without any lock, a read of one set needs no view.
             Runnable unusedCommit = scene.begin(Write.UNFINISHED_TRANSACTION, 1, 3);
             Runnable first = scene.begin(schedule.first(), firstSet, 1);
@@ -228,7 +256,7 @@ final class SnapshotOrderTest {
             List<Item> seen = scene.read(read, List.of(scene.key(firstSet, 1), scene.key(secondSet, 2)));
             assertThat(seen).as("%s", schedule).hasSameElementsAs(written.subList(0, seen.size()));
             assertThat(scene.cluster.pauses).isEmpty();
-            assertThat(scene.cluster.views()).isEqualTo(read == Read.SNAPSHOT || read == Read.BACKUP ? 2 : 0);
+            assertThat(scene.cluster.views()).isEqualTo(marks ? 3 : pauses ? 2 : 0);
             sizes.add(seen.size());
         }
         assertThat(sizes).containsExactly(0, 1, 2);
@@ -266,7 +294,7 @@ final class SnapshotOrderTest {
 
     @Test
     void aSetThatFailsLeavesNoPauseInTheOthers() {
-        Scene scene = new Scene(1);
+        Scene scene = new Scene(1, FeatureLevel.COMMIT_TIMES);
         scene.interrupt(gap -> {
             throw new StoreException(ErrorCode.UNAVAILABLE, "away");
         });

@@ -1,7 +1,6 @@
 package io.partita.engine.partitions.transaction;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.Pending;
 import io.partita.engine.api.contract.Samples;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
@@ -23,6 +22,7 @@ import io.partita.engine.partitions.replicaset.HeldViews;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
 import io.partita.engine.partitions.replicaset.MarkedGroup;
+import io.partita.engine.partitions.replicaset.OnlyMember;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.WriteOrder;
@@ -104,19 +104,6 @@ final class ThreeSets {
         apply(2, new CatalogCommand.AdoptTable(table));
         recovery = new Recovery(sets::get, replicas.get(0)::catalog, nanos::get);
         shareRecovery = new ShareRecovery(participants, nanos::get);
-    }
-
-    /** It always leads, and applies each command as it is proposed. */
-    private static final class OnlyMember implements MarkedGroup.Member {
-        @Override
-        public long leadingTerm() {
-            return 1;
-        }
-
-        @Override
-        public Pending<Long> afterCommitted(LongSupplier reading) {
-            return Pending.deferred(reading::getAsLong);
-        }
     }
 
     /** Holds no write back, as after a change of leaders. Views have to be right all the same. */

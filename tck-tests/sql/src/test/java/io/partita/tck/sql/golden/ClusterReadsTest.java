@@ -193,53 +193,6 @@ class ClusterReadsTest {
         }
     }
 
-    // TMP
-    @Test
-    void zTrial() throws Exception {
-        for (int kind = 0; kind < 2; kind++) {
-            int k = kind;
-            long paused = pausedWrites();
-            AtomicInteger reads = new AtomicInteger(), writes = new AtomicInteger();
-            List<FutureTask<Boolean>> all = new ArrayList<>();
-            for (int t = 0; t < 12; t++) {
-                int n = t;
-                FutureTask<Boolean> f = new FutureTask<>(() -> {
-                    try (Connection c = connect("")) {
-                        if (n >= 8) {
-                            c.setReadOnly(true);
-                            c.setAutoCommit(false);
-                        }
-                        while (writes.get() < 800) {
-                            if (n >= 8) {
-                                run(c, TOTAL);
-                                c.commit();
-                                reads.incrementAndGet();
-                            } else {
-                                int w = writes.incrementAndGet();
-                                run(
-                                        c,
-                                        k == 0
-                                                ? "UPDATE buyers SET visits = visits + 1 WHERE id = " + (20 + n)
-                                                : "INSERT INTO sales VALUES (" + -w + ", 2, -1)");
-                            }
-                        }
-                    }
-                    return true;
-                });
-                all.add(f);
-                new Thread(f).start();
-            }
-            for (var f : all) f.get();
-            System.out.println(
-                    "TRIAL " + k + " reads " + reads + " writes " + writes + " paused " + (pausedWrites() - paused));
-        }
-        try (Connection c = connect("")) {
-            long m = messages();
-            for (int i = 0; i < 200; i++) run(c, BY_BUYER);
-            System.out.println("TRIAL msgs " + (messages() - m));
-        }
-    }
-    // END
     private interface Reading {
         void run() throws SQLException;
     }
