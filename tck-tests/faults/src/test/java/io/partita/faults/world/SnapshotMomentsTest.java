@@ -94,8 +94,9 @@ final class SnapshotMomentsTest {
         };
         System.out.println(
                 "Single writes: " + alone + "\nCommits of two items: " + trial(CounterWorld.WRITERS, world -> {}));
-        Costs ofKeys = measured.apply("PAUSES_OF_KEYS by key", world -> world.readRestingRows(ReadDesign.PAUSES_OF_KEYS, true));
-assertThat(ofKeys.pausedWrites()).isZero();
+        Costs ofKeys = measured.apply(
+                "PAUSES_OF_KEYS by key", world -> world.readRestingRows(ReadDesign.PAUSES_OF_KEYS, true));
+        assertThat(ofKeys.pausedWrites()).isZero();
         for (ReadDesign design :
                 List.of(ReadDesign.PAUSES, ReadDesign.COMMIT_TIME, ReadDesign.MARKS, ReadDesign.OPTIMISTIC)) {
             Costs costs = measured.apply(design + " in the index", world -> world.readRestingRows(design, false));
