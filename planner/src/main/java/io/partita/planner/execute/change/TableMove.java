@@ -188,6 +188,9 @@ record TableMove(ChangeContext context, Settling settling) {
 
     /** A row from before an index may have NULL in its key, which no new item may. */
     private static Item withoutNullKeys(Item row, TableDefinition table) {
+        if (table.indexes().isEmpty()) {
+            return row;
+        }
         Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
         attributes
                 .entrySet()

@@ -24,11 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one request that a transaction comes down to. Its token makes it happen once however often it is sent, for 10 minutes after it
+ * The one request that a transaction comes down to. A token makes it happen once however often it is sent, for 10 minutes after it
  * was done; a store without transactions does not know tokens, and gets it once.
  */
 public final class Commit {
-
     private final TransactWriteRequest request;
     private final CommitFailures failures;
     /** Whether sending it again cannot do it again. */

@@ -19,6 +19,7 @@ record SeenAttributes(boolean all, Set<String> names) {
     static final SeenAttributes ALL = new SeenAttributes(true, Set.of());
 
     SeenAttributes {
+        // Set.copyOf would first copy them into another hash set.
         names = Set.of(names.toArray(String[]::new));
     }
 

@@ -127,6 +127,7 @@ final class StatementWrites {
         writes.stream().collect(Collectors.groupingBy(WriteRequest::table)).forEach((table, ofTable) -> {
             TableDefinition definition = transaction.tables().current(table);
             List<PrimaryKey> keys = ofTable.stream()
+                    .filter(write -> !isNew(definition, write))
                     .flatMap(write -> unknownKey(definition, write).stream())
                     .distinct()
                     .toList();
@@ -140,7 +141,7 @@ final class StatementWrites {
             WriteEvaluation evaluation = new WriteEvaluation(table, write);
             PrimaryKey key = evaluation.key();
             boolean isUnknown = transaction.tracked(new ItemId(table.name(), key)) == null;
-            return isUnknown && evaluation.needsItem() && !isNew(table, write) ? List.of(key) : List.of();
+            return isUnknown && evaluation.needsItem() ? List.of(key) : List.of();
         } catch (StoreException wrong) {
             return List.of();
         }

@@ -117,7 +117,9 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
     WriteResponse response(Result.Written written) {
         // The item of the request needs no decoding.
         Item after = request instanceof WriteRequest.Put put ? put.item() : written.after();
-        Consumed consumed = CapacityUnits.written(table, written.before(), after);
+        Consumed consumed = request instanceof WriteRequest.Check
+                ? Consumed.written(CapacityUnits.written(written.before(), after))
+                : CapacityUnits.written(table, written.before(), after);
         return new WriteResponse(attributes(written), consumed, written.collectionBytes());
     }
 
