@@ -1,5 +1,7 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.gate.UniqueIndexes;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -171,12 +173,21 @@ final class DraftResult {
         } else if (constraint.id() != TableConstraint.NO_GUARDS
                 && !draft.rebuilt.contains(constraint.name())
                 && !movesRows()) {
-            return constraint;
+            return losesIndex(constraint) ? constraint.with(constraint.name(), draft.nextId()) : constraint;
         } else if (constraint instanceof ForeignKey foreign) {
             return foreign.from(foreign.columns(), !isKeyPrefix(foreign)).with(foreign.name(), draft.nextId());
         }
         draft.checked.add(constraint.name());
         return constraint.with(constraint.name(), draft.nextId());
+    }
+
+    /** Whether the change drops or rebuilds an index that may stand for the guards of a constraint, which then have to be written. */
+    private boolean losesIndex(TableConstraint constraint) {
+        return draft.before != null
+                && draft.before.definition().indexes().stream()
+                        .anyMatch(index -> !draft.indexes.contains(index)
+                                && UniqueIndexes.servedBy(draft.before.definition(), index)
+                                        .contains(AttributeValue.of(constraint.id())));
     }
 
     /** Whether the children of a parent are a range of the table's key. Values with several spellings are not. */

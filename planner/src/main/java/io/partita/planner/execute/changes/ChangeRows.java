@@ -2,6 +2,7 @@ package io.partita.planner.execute.changes;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.packed.UnpackedKey;
 import io.partita.engine.api.stream.StreamRecord;
 import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.DefinitionText;
@@ -14,7 +15,6 @@ import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.Tuple;
-import io.partita.planner.model.expression.UnpackedKey;
 import io.partita.planner.model.names.ChangeMembers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;

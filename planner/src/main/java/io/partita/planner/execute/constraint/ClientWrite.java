@@ -26,7 +26,7 @@ import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.PackedSqlValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -186,7 +186,7 @@ public final class ClientWrite {
                     .forEach((attribute, key) -> row.compute(
                             attribute,
                             (name, old) -> Optional.ofNullable(key.stored(generated))
-                                    .map(PackedBytes::of)
+                                    .map(PackedSqlValues::of)
                                     .orElse(null)));
             return row;
         }

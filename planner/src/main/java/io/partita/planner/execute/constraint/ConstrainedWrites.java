@@ -144,11 +144,27 @@ public final class ConstrainedWrites implements StatementRules {
     }
 
     private QueryException orLostGuards(QueryException failure) {
-        if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
-                && relatives.guarded().filter(catalog::disownIfGuardsAreLost).count() > 0) {
-            return QueryException.of(StoreException.schemaChanged(plan.table().name()));
+        boolean areLost = switch (failure.code()) {
+            case UNKNOWN_TABLE ->
+                relatives.guarded().filter(catalog::disownIfGuardsAreLost).count() > 0;
+            case FOREIGN_KEY_VIOLATION -> relatives.guardedParents().anyMatch(this::forgetIfRebuilt);
+            default -> false;
+        };
+        return areLost
+                ? QueryException.of(StoreException.schemaChanged(plan.table().name()))
+                : failure;
+    }
+
+    /** A parent seems to be missing if another client has rebuilt its guards under a new id. */
+    private boolean forgetIfRebuilt(SqlTable parent) {
+        boolean isRebuilt = !catalog.fresh(parent)
+                .rules()
+                .constraints()
+                .equals(parent.rules().constraints());
+        if (isRebuilt) {
+            catalog.invalidate(parent.name());
         }
-        return failure;
+        return isRebuilt;
     }
 
     @Override

@@ -16,10 +16,8 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.expression.PackedBytes;
-import java.util.HashMap;
+import io.partita.planner.model.expression.PackedSqlValues;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -39,14 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record Guards(String table) {
     private static final String VALUE = GuardItems.VALUE;
-    private static final String ROW = GuardItems.ROW;
-    private static final String PARTITION = GuardItems.PARTITION;
-    private static final String SORT = "sort";
-    private static final String WRITE = "write";
-    private static final String SHARED = "shared";
-
-    /** The sort key of guards and stamps, below that of every link. */
-    private static final AttributeValue NO_ROW = AttributeValue.of(new byte[1]);
+    private static final String WRITE = GuardItems.WRITE;
+    private static final String SHARED = GuardItems.SHARED;
+    private static final AttributeValue NO_ROW = GuardItems.NO_ROW;
 
     public static final KeySchema KEY = GuardItems.KEY;
 
@@ -60,7 +53,7 @@ public record Guards(String table) {
     }
 
     private static AttributeValue value(TableConstraint constraint, List<@Nullable AttributeValue> values) {
-        return new PackedBytes()
+        return PackedSqlValues.begin()
                 .add(AttributeValue.of(constraint.id()))
                 .addAll(values)
                 .key();
@@ -77,14 +70,7 @@ public record Guards(String table) {
 
     /** The link of a row beside a guard or stamp. */
     public static ItemId link(ItemId guard, PrimaryKey child) {
-        return new ItemId(
-                guard.table(),
-                new PrimaryKey(
-                        guard.key().partition(),
-                        new PackedBytes()
-                                .add(child.partition())
-                                .add(child.sort())
-                                .key()));
+        return new ItemId(guard.table(), GuardItems.linkKey(guard.key().partition(), child));
     }
 
     /** The links that belong to a stamp. */
@@ -100,15 +86,7 @@ public record Guards(String table) {
      * @param write differs from that of other transactions
      */
     public static WriteRequest put(ItemId id, @Nullable PrimaryKey row, long write, WriteOptions options) {
-        Map<String, AttributeValue> item = new HashMap<>();
-        item.put(VALUE, id.key().partition());
-        item.put(ROW, id.key().sort());
-        item.put(WRITE, AttributeValue.of(write));
-        if (row != null) {
-            item.put(PARTITION, row.partition());
-            item.compute(SORT, (name, none) -> row.sort());
-        }
-        return new WriteRequest.Put(id.table(), Item.of(item), options);
+        return new WriteRequest.Put(id.table(), Item.of(GuardItems.attributes(id.key(), row, write)), options);
     }
 
     /** The write that marks a guard whose value other rows may have too. */
@@ -137,7 +115,7 @@ public record Guards(String table) {
 
     /** The row that a guard or link names. */
     public static PrimaryKey row(Item item) {
-        return new PrimaryKey(item.get(PARTITION), item.get(SORT));
+        return GuardItems.row(item);
     }
 
     /** A test whether an item belongs to one of some constraints. */

@@ -8,6 +8,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.validation.KeyValidation;
@@ -23,7 +24,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.PackedSqlValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -210,7 +211,7 @@ public record Reference(
                     : new KeyCondition(
                             partition, new KeyCondition.Compare(Condition.Comparator.EQUAL, wanted.get(sort.name())));
         }
-        PackedBytes prefix = new PackedBytes()
+        PackedBytes prefix = PackedSqlValues.begin()
                 .addAll(KeyPart.values(
                         child.rowRules()
                                 .primary()

@@ -106,6 +106,13 @@ final class Relatives {
                         .toList());
     }
 
+    /** The parents so far whose rows are found by their guards. */
+    Stream<SqlTable> guardedParents() {
+        return outgoing.values().stream()
+                .filter(reference -> reference.guard() != null)
+                .map(Reference::parent);
+    }
+
     /** The tables so far that have guards. */
     Stream<SqlTable> guarded() {
         return tables.values().stream().filter(table -> table.rules().guards() != null);

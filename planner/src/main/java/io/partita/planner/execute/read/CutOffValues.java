@@ -2,7 +2,7 @@ package io.partita.planner.execute.read;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.KeyColumn;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.partita.planner.model.constraint;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;

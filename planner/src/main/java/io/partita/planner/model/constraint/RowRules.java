@@ -2,12 +2,13 @@ package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.PackedSqlValues;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.predicate.AttributePaths;
@@ -106,7 +107,7 @@ public record RowRules(
 
     /** The order of a table's own key is exact, so that has to fit. */
     private AttributeValue pack(String attribute, KeyParts key, Item row) {
-        PackedBytes bytes = new PackedBytes().addAll(KeyPart.values(key.parts(), row));
+        PackedBytes bytes = PackedSqlValues.begin().addAll(KeyPart.values(key.parts(), row));
         if (bytes.length() > PackedBytes.LIMIT && attribute.equals(PackedKey.SORT)) {
             throw new QueryException(
                     QueryErrorCode.VALUE_TOO_LARGE,
@@ -119,7 +120,7 @@ public record RowRules(
     /** The value that a key attribute has in a row, or null if the row does not settle it. */
     public @Nullable AttributeValue valueOf(KeyAttribute attribute, Item row) {
         KeyParts key = packed.get(attribute.name());
-        return key == null ? row.get(attribute.name()) : PackedBytes.of(KeyPart.values(key.parts(), row));
+        return key == null ? row.get(attribute.name()) : PackedSqlValues.of(KeyPart.values(key.parts(), row));
     }
 
     /**

@@ -16,7 +16,7 @@ public final class IndexBuckets {
 
     /** The partition keys of all buckets. */
     public static final List<AttributeValue> ALL = IntStream.range(0, 8)
-            .mapToObj(bucket -> PackedBytes.of(List.of(AttributeValue.of(Integer.toString(bucket)))))
+            .mapToObj(bucket -> PackedSqlValues.of(List.of(AttributeValue.of(Integer.toString(bucket)))))
             .toList();
 
     private IndexBuckets() {}

@@ -1,6 +1,7 @@
 package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.packed.PackedBytes;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -43,11 +44,11 @@ public enum Packing implements ScalarFunction {
             case KEY ->
                 Spread.isSpread(operands.get(0))
                         ? AttributeValue.of(Spread.elements(values.get(0)).stream()
-                                .map(each -> PackedBytes.of(List.of(each)))
+                                .map(each -> PackedSqlValues.of(List.of(each)))
                                 .toList())
-                        : PackedBytes.of(values);
-            case LOW -> new PackedBytes().addAll(values).low();
-            case HIGH -> new PackedBytes().addAll(values).high();
+                        : PackedSqlValues.of(values);
+            case LOW -> PackedSqlValues.begin().addAll(values).low();
+            case HIGH -> PackedSqlValues.begin().addAll(values).high();
             case LOW_OF_PREFIX -> withOpenEnd(values).low();
             case HIGH_OF_PREFIX -> withOpenEnd(values).high();
             case EARLIER, LATER ->
@@ -59,7 +60,7 @@ public enum Packing implements ScalarFunction {
 
     private static PackedBytes withOpenEnd(List<@Nullable AttributeValue> values) {
         AttributeValue last = values.get(values.size() - 1);
-        PackedBytes leading = new PackedBytes().addAll(values.subList(0, values.size() - 1));
+        PackedBytes leading = PackedSqlValues.begin().addAll(values.subList(0, values.size() - 1));
         return last == null ? leading : leading.addBeginning(last);
     }
 }

@@ -5,14 +5,15 @@ import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.OrderedRange.Bound;
 import io.partita.engine.api.expression.OrderedRange.Side;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.packed.PackedBytes;
+import io.partita.engine.api.packed.UnpackedKey;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.expression.IndexBuckets;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.PackedSqlValues;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Truth;
-import io.partita.planner.model.expression.UnpackedKey;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -54,7 +55,8 @@ public final class BucketQueries {
                 firstPart(index, IndexBuckets.leading(index.key())).value(),
                 first);
         return filled.isConstant()
-                ? List.of(PackedBytes.of(Collections.singletonList(filled.evaluate(Row.EMPTY, KeyPart.arguments()))))
+                ? List.of(
+                        PackedSqlValues.of(Collections.singletonList(filled.evaluate(Row.EMPTY, KeyPart.arguments()))))
                 : IndexBuckets.ALL;
     }
 

@@ -2,6 +2,7 @@ package io.partita.planner.model.path;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlTable;
@@ -9,7 +10,6 @@ import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.expression.IndexBuckets;
-import io.partita.planner.model.expression.PackedBytes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

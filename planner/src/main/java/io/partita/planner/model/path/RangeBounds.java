@@ -6,8 +6,9 @@ import io.partita.engine.api.expression.OrderedRange.Side;
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.PackedBytes;
+import io.partita.planner.model.expression.PackedSqlValues;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -256,7 +257,7 @@ public final class RangeBounds {
                 continue;
             }
             boolean isPrefix = i == count - 1 && bound.side() == Side.AFTER_PREFIX;
-            bytes = bytes == null ? new PackedBytes() : bytes;
+            bytes = bytes == null ? PackedSqlValues.begin() : bytes;
             bytes = isPrefix ? bytes.addBeginning(value) : bytes.add(value);
             boolean isComplete = !isPrefix
                     && (i + 1 == columns.size()

@@ -1,10 +1,10 @@
 package io.partita.planner.optimize.path;
 
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
-import io.partita.planner.model.expression.PackedBytes;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;

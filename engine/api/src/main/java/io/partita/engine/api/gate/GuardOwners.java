@@ -3,8 +3,11 @@ package io.partita.engine.api.gate;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,6 +47,24 @@ public final class GuardOwners {
     /** Whether a name is that of a guard table, under any prefix. */
     public static boolean isGuardTable(String name) {
         return name.contains(SystemTable.GUARDS) && NAME.matcher(name).matches();
+    }
+
+    /** The stored name of the guard table that a table holds, or null. A restored copy only names that of its source. */
+    public static @Nullable String guardsOf(TableDefinition table, Instant created) {
+        return table.rules().get(GUARDS) instanceof AttributeValue.StringValue guards
+                        && isGuardTable(guards.value())
+                        && AttributeValue.of(created.toEpochMilli())
+                                .equals(table.rules().get(OWNER))
+                        && RestoreMark.in(table.rules()) == null
+                ? GatedTables.prefix(table) + guards.value()
+                : null;
+    }
+
+    /** A table without its guard table, so that its next writer builds another one. */
+    public static TableDefinition withoutGuards(TableDefinition table) {
+        Map<String, AttributeValue> rules = new HashMap<>(table.rules());
+        rules.keySet().removeAll(List.of(GUARDS, OWNER));
+        return table.withSchema(table.schema().withRules(rules));
     }
 
     /** The table after which a guard table is named. */

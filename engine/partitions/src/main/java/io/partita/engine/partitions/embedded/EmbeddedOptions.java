@@ -17,8 +17,8 @@ import java.time.Duration;
  * @param backlogWait how long a write is held back before it is refused with THROTTLED
  * @param budget the memory that a store on disk may take
  * @param archive without an object store, that of a directory is its folder {@code archive}
- * @param defersIndexes whether all changes reach global indexes after their commit, as in a cluster. Otherwise only
- *     those do that meet the filling of an index
+ * @param defersIndexes whether all changes reach global indexes after their commit, as in a cluster. It is for tests of stores
+ *     that are never opened without it, because it also stores all guards
  */
 public record EmbeddedOptions(
         int partitionsPerTable,

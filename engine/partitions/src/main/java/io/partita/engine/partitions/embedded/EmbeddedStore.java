@@ -37,6 +37,7 @@ import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.ShareRecovery;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
+import io.partita.engine.partitions.upkeep.GuardSweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
 import io.partita.engine.storage.OrderedStore;
 import java.security.SecureRandom;
@@ -106,7 +107,7 @@ public final class EmbeddedStore implements CatalogChanges {
         ReplicaSet unhindered = new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED);
         this.maintenance = new IndexMaintenance(
                 new IndexSource(SET, () -> replica, id -> unhindered),
-                (table, index) -> group.apply(new CatalogCommand.ActivateIndex(table.id(), index.id())),
+                this::activate,
                 background,
                 options.maintenanceBounds(),
                 new IndexMaintenance.Waits(System::nanoTime, () -> new ReentrantLock(true)));
@@ -134,6 +135,11 @@ public final class EmbeddedStore implements CatalogChanges {
         }
     }
 
+    private void activate(Table table, Index index) {
+        group.apply(new CatalogCommand.ActivateIndex(table.id(), index.id()));
+        upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
+    }
+
     private @Nullable Duration meter(boolean mayWrite) {
         byte[] unused = capacity.endRound();
         if (mayWrite) {
@@ -150,7 +156,9 @@ public final class EmbeddedStore implements CatalogChanges {
                 () -> routers(unhindered, options, clock).apply(new PublishedTables(new OwnCatalog(replica))),
                 clock::millis);
         StreamTrimming trimming = new StreamTrimming(sets, replica::catalog, clock::millis);
+        GuardSweep guards = new GuardSweep(replica, unhindered);
         return List.of(
+                new BackgroundLoop(background, () -> guards.step() ? Duration.ZERO : null, failure -> TENDING),
                 new BackgroundLoop(background, () -> sweep(sweep), failure -> TENDING),
                 new BackgroundLoop(background, () -> trim(trimming), failure -> StreamTrimming.PAUSE));
     }

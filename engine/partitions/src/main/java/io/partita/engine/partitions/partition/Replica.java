@@ -27,6 +27,8 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
+import io.partita.engine.partitions.partition.guards.IndexedGuards;
+import io.partita.engine.partitions.partition.guards.StagedGuards;
 import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
 import io.partita.engine.partitions.partition.items.ImmediateEntries;
 import io.partita.engine.partitions.partition.items.ItemVersions;
@@ -86,6 +88,7 @@ public final class Replica implements StateMachine {
     private final StagedCluster cluster;
     private final Statistics statistics;
     private final ChangeLog changes;
+    private final StagedGuards guards;
     private final PreparedItems prepared;
     private final Shares shares;
     private final StagedTime time;
@@ -114,12 +117,13 @@ public final class Replica implements StateMachine {
     private Replica(OrderedStore store, int replicaSetId, Catalog committed, long maxCollectionBytes, boolean isAlone) {
         this.store = store;
         this.replicaSetId = replicaSetId;
-        this.reader = new PartitionReader(store);
         this.writes = new StagedWrites(store);
         this.catalog = new StagedCatalog(replicaSetId, committed);
         this.cluster = new StagedCluster(ClusterStateEncoding.read(store));
         this.statistics = Statistics.read(store);
         this.changes = ChangeLog.read(store, partitionsOf(committed, replicaSetId));
+        this.guards = new StagedGuards(catalog, writes, changes, isAlone);
+        this.reader = new PartitionReader(store, guards::committed);
         this.prepared = PreparedItems.read(store);
         this.shares = Shares.read(store);
         ByteBuffer applied =
@@ -127,7 +131,7 @@ public final class Replica implements StateMachine {
         this.storedIndex = applied.getLong();
         this.appliedIndex = storedIndex;
         this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
-        this.views = new ViewSource(store, time);
+        this.views = new ViewSource(store, time, guards::committed);
         this.recent = new RecentChanges(storedIndex);
         ItemVersions versions = new ItemVersions();
         this.shardWriter = new ShardWriter(writes, time);
@@ -138,6 +142,7 @@ public final class Replica implements StateMachine {
                 statistics,
                 changes,
                 entries,
+                guards,
                 new ItemCollections(writes, maxCollectionBytes),
                 prepared,
                 shares,
@@ -148,6 +153,7 @@ public final class Replica implements StateMachine {
                 cluster,
                 catalog,
                 writes,
+                guards,
                 new DataRemoval(writes, statistics, changes),
                 new PartitionInheritance(replicaSetId, writes, statistics, changes));
         this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time, entries);
@@ -245,6 +251,11 @@ public final class Replica implements StateMachine {
     /** The changes that global indexes have yet to take in. */
     public ChangeLog changes() {
         return changes;
+    }
+
+    /** The guards for which indexes stand, as committed. */
+    public IndexedGuards guards() {
+        return guards.committed();
     }
 
     /** The items that transactions have locked. */
@@ -457,6 +468,7 @@ public final class Replica implements StateMachine {
         boolean otherMetadata = catalog.isStaged() || cluster.isStaged();
         settled = !otherMetadata;
         cluster.publish();
+        guards.publish();
         catalog.publish();
         // Behind the catalog, so that whoever sees that a partition was split also sees the smaller range.
         statistics.publish();
@@ -488,6 +500,7 @@ public final class Replica implements StateMachine {
         time.discard();
         endCommit();
         changes.discard();
+        guards.discard();
         catalog.discard();
         cluster.discard();
     }

@@ -14,6 +14,7 @@ import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.keyspace.BucketRanges;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
@@ -45,7 +46,8 @@ final class BucketReadsTest {
                         ItemEncoding.encode(Samples.item("pk", partition, "sk", i)));
             }
             store.commit(batch);
-            CountedReads reads = new CountedReads(new PartitionReader(store), new AtomicInteger(), new AtomicInteger());
+            CountedReads reads = new CountedReads(
+                    new PartitionReader(store, () -> IndexedGuards.NONE), new AtomicInteger(), new AtomicInteger());
             PageRequest request = new PageRequest(
                     ITEMS,
                     BucketRanges.of(ITEMS, OrderedRange.ALL, null),

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes of the protocol and expiry keep the rules of SQL tables. */
 class GateTest {
@@ -163,9 +163,11 @@ class GateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SELECT 1", "CHECK TABLE users"})
-    void aDuplicateIsStoredAndInheritsTheGuard(String meanwhile) {
-        clients.run("CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)");
+    @CsvSource({"SELECT 1, false", "SELECT 1, true", "CHECK TABLE users, false", "CHECK TABLE users, true"})
+    void aDuplicateIsStoredAndInheritsTheGuard(String meanwhile, boolean isOrdered) {
+        clients.run(
+                "CREATE TABLE users (id INT PRIMARY KEY, mail TEXT UNIQUE)",
+                "ALTER INDEX users_mail_key SET (ordered = " + isOrdered + ")");
         IntStream.rangeClosed(1, 4)
                 .forEach(id ->
                         assertThat(clients.put("users", "id=" + id + " mail=a")).isEqualTo(DONE));
@@ -178,7 +180,8 @@ class GateTest {
             assertThat(clients.sql("INSERT INTO users VALUES (9, 'a')")).startsWith("!23505");
             leave.run();
         }
-        assertThat(guards()).isZero();
+        Clients.eventually(() -> assertThat(guards()).isZero());
+        clients.run("INSERT INTO users VALUES (9, 'a')");
     }
 
     @Test
@@ -399,21 +402,23 @@ class GateTest {
         assertThat(throttled).hasPositiveValue();
     }
 
-    @Test
-    void concurrentUpdatesOfOneRowAllCount() {
-        clients.run("CREATE TABLE items (id INT PRIMARY KEY, m INT UNIQUE)");
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void concurrentUpdatesOfOneRowAllCount(boolean isOrdered, int storedGuards) {
+        clients.run("CREATE TABLE items (id INT PRIMARY KEY, m INT UNIQUE) WITH (ordered = " + isOrdered + ")");
         Clients.together(
                 4,
                 client -> IntStream.range(0, 15)
                         .forEach(i -> assertThat(clients.update("items", 1, "ADD m :v", ":v=1"))
                                 .isEqualTo(DONE)));
         assertThat(clients.sql("SELECT m FROM items")).isEqualTo("60");
-        assertThat(guards()).isOne();
+        assertThat(guards()).isEqualTo(storedGuards);
     }
 
-    @Test
-    void changesOfTheTableMissNoWrite() {
-        clients.run("CREATE TABLE items (id INT PRIMARY KEY, a INT, b INT, c INT)");
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void changesOfTheTableMissNoWrite(boolean isOrdered, int guardsOfARow) {
+        clients.run("CREATE TABLE items (id INT PRIMARY KEY, a INT, b INT, c INT) WITH (ordered = " + isOrdered + ")");
         AtomicBoolean isChanged = new AtomicBoolean();
         AtomicInteger rows = new AtomicInteger();
         Clients.together(3, client -> {
@@ -432,6 +437,9 @@ class GateTest {
         });
         assertThat(clients.sql("SELECT COUNT(*) FROM items WHERE a = 1 AND b = 1"))
                 .isEqualTo(rows.toString());
-        assertThat(guards()).isEqualTo(rows.get());
+        Clients.eventually(() -> assertThat(guards()).isEqualTo(guardsOfARow * rows.get()));
+        assertThat(clients.sql(
+                        "INSERT INTO items (id, c) SELECT -id, c FROM items ON CONFLICT (c) DO NOTHING RETURNING id"))
+                .isEmpty();
     }
 }

@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
-import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
@@ -22,6 +19,7 @@ import io.partita.engine.server.identity.Identities;
 import io.partita.engine.server.identity.KeyMaker;
 import io.partita.engine.server.identity.KeyRecord;
 import io.partita.engine.server.identity.LiveIdentities;
+import io.partita.planner.model.constraint.TableRules;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -107,11 +105,13 @@ class GuardPoliciesTest {
 
     /** The FROM and WHERE of the only guard. */
     private String guard() {
-        Item guard = store.scan(new ScanRequest(guards, null, 0, 1, ReadOptions.DEFAULT))
-                .items()
-                .get(0);
+        int constraint = TableRules.of(store.definition("staff").schema())
+                .constraints()
+                .get(0)
+                .id();
+        AttributeValue value = PackedBytes.ofScalars(List.of(AttributeValue.of(constraint), AttributeValue.of("b")));
         return " FROM " + guards + " WHERE \"value\" = X'"
-                + HexFormat.of().formatHex(((AttributeValue.BinaryValue) guard.get(GuardItems.VALUE)).bytes())
+                + HexFormat.of().formatHex(((AttributeValue.BinaryValue) value).bytes())
                 + "' AND \"row\" = X'00'";
     }
 

@@ -46,11 +46,38 @@ class ReleasedPeersTest {
                     Connection current = DriverManager.getConnection(url)) {
                 share("theirs", former, current);
                 share("ours", current, former);
+                keepUniqueValues(former, current);
             }
             assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
                             .close()))
                     .isEqualTo(isServerReleased ? "08001" : "done");
         }
+    }
+
+    /** A server of this build stores no guards for the table. */
+    private static void keepUniqueValues(Connection former, Connection current) throws SQLException {
+        run(
+                current,
+                "CREATE TABLE users (id INT PRIMARY KEY, m INT UNIQUE, n INT)",
+                "INSERT INTO users VALUES (1, 1, 0), (2, 2, 0)");
+        run(
+                former,
+                "UPDATE users SET m = 3 - m",
+                "INSERT INTO users VALUES (3, 1, 0) ON CONFLICT (m) DO UPDATE SET n = 7",
+                "CREATE TABLE desks (id INT PRIMARY KEY, m INT REFERENCES users (m))",
+                "INSERT INTO desks VALUES (1, 2)");
+        for (String change : List.of("CHECK TABLE users", "ALTER TABLE users RENAME COLUMN m TO k")) {
+            run(former, "INSERT INTO users VALUES (3, 3, 0)", change, "DELETE FROM users WHERE id = 3");
+            for (Connection each : List.of(former, current)) {
+                assertThat(stateOf(() -> run(each, "INSERT INTO users VALUES (4, 2, 0)")))
+                        .as(change)
+                        .isEqualTo("23505");
+                assertThat(stateOf(() -> run(each, "DELETE FROM users WHERE id = 1")))
+                        .as(change)
+                        .isEqualTo("23503");
+            }
+        }
+        assertThat(run(current, "SELECT n FROM users ORDER BY k")).isEqualTo("7 0");
     }
 
     private static void share(String table, Connection owner, Connection guest) throws SQLException {

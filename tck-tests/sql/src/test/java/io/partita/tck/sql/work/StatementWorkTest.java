@@ -30,7 +30,7 @@ final class StatementWorkTest {
             UPDATE_BY_KEY              2        80         1         0         0         1         1         0
             UPDATE_INDEXED             4       177         1         0         0         1         1         0
             INSERT_PLAIN               3       125         1         0         0         1         1         0
-            INSERT_UNIQUE              7       382         2         0         0         1         1         0
+            INSERT_UNIQUE              5       229         1         1         0         1         1         0
             INSERT_CHILD              10       532         4         0         0         1         1         0
             INSERT_TWO_ROWS            4       200         2         0         0         1         1         0
             SELL                      18       919        16         0         0         1         1         0

@@ -148,7 +148,9 @@ public final class ChangeLog {
     /** Whether a change that is staged now comes after records that are not removed yet, with what is staged. */
     public boolean hasEarlier(int partition) {
         Extent extent = renewed.getOrDefault(partition, extents.get(partition));
-        return (extent != null && extent.stagedRecords > 0) || origins.stagedOf(partition) != null;
+        return (extent != null && extent.stagedRecords > 0)
+                || (origins.stagedOf(partition) != null
+                        && extents.values().stream().anyMatch(other -> other.stagedRecords > 0));
     }
 
     public void append(WriteBatch batch, int partition, ChangeRecord change) {

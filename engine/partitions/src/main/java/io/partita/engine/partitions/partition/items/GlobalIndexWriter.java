@@ -120,7 +120,7 @@ public final class GlobalIndexWriter {
             throw CatalogRefusals.moved();
         }
         Index filled = target.index();
-        if (filled != null && immediate.mayWrite(filled)) {
+        if (filled != null && immediate.isFilled(filled)) {
             // Another thread has finished the filling, and these entries may be outdated by now.
             return Result.Done.DONE;
         } else if (progress(fill.route()) > fill.asOf()) {
@@ -129,8 +129,11 @@ public final class GlobalIndexWriter {
         writes.at(0);
         IndexSizes sizes = new IndexSizes();
         for (Mutation mutation : fill.mutations()) {
-            stage(mutation.storageKey(), mutation.entry(), sizes);
-            markDirty(index, target, mutation);
+            byte[] entry = mutation.entry();
+            if (filled == null || entry == null || !immediate.isOvertaken(target.table(), filled, entry, fill.asOf())) {
+                stage(mutation.storageKey(), entry, sizes);
+                markDirty(index, target, mutation);
+            }
         }
         count(target, sizes);
         return Result.Done.DONE;

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -10,6 +11,7 @@ import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
+import java.util.Objects;
 
 /**
  * Stages the entries of global indexes in the commit of their item, which then needs no change record. That takes a replica
@@ -21,6 +23,9 @@ public final class ImmediateEntries {
     private final ChangeLog changes;
     private final boolean isEnabled;
 
+    /** The sequence number of the last change that has met the filling of an index. */
+    private long lastWhileFilling;
+
     public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, boolean isEnabled) {
         this.writes = writes;
         this.statistics = statistics;
@@ -28,22 +33,31 @@ public final class ImmediateEntries {
         this.isEnabled = isEnabled;
     }
 
-    /** Whether an index can have entries that came without a change record. Nothing would correct a late step of its filling. */
-    boolean mayWrite(Index index) {
+    /** Whether an index takes no more steps of its filling. No change record would correct a late one. */
+    boolean isFilled(Index index) {
         return isEnabled && index.status() == Status.ACTIVE;
     }
 
-    /** Returns false, and stages nothing, while an index is being filled or earlier changes of the partition wait. */
-    boolean tryStage(Table table, int partition, ChangeRecord change) {
-        for (Index index : table.globalIndexes()) {
-            if (!mayWrite(index)) {
-                return false;
-            }
+    /** Whether an item has got another entry since a step of the filling read it. The write has then staged that entry. */
+    boolean isOvertaken(Table table, Index index, byte[] entry, long readAt) {
+        if (lastWhileFilling <= readAt) {
+            return false;
         }
-        if (changes.hasEarlier(partition)) {
+        Item read = ItemEncoding.decode(entry);
+        byte[] item = writes.get(Objects.requireNonNull(table.items().keyOf(read)));
+        IndexEntry now = item == null ? null : IndexEntry.of(index, ItemEncoding.decode(item));
+        return now == null || !now.item().equals(read);
+    }
+
+    /** Returns false, and stages nothing, while change records of the partition wait, which an older release has left. */
+    boolean tryStage(Table table, int partition, ChangeRecord change) {
+        if (!isEnabled || changes.hasEarlier(partition)) {
             return false;
         }
         for (Index index : table.globalIndexes()) {
+            if (!isFilled(index)) {
+                lastWhileFilling = change.sequence();
+            }
             stage(table, index, IndexDifference.of(index, change.before(), change.after()));
         }
         return true;
@@ -66,9 +80,9 @@ public final class ImmediateEntries {
         }
     }
 
-    /** The index has every earlier change, so only an entry that it may have refused needs a lookup. */
+    /** A filled index has every earlier change, so only an entry that it may have refused needs a lookup. */
     private boolean isStored(Table table, Index index, IndexEntry entry) {
-        return entry.hasUsualKey(table, index) || writes.get(entry.storageKey()) != null;
+        return (isFilled(index) && entry.hasUsualKey(table, index)) || writes.get(entry.storageKey()) != null;
     }
 
     private void count(Index index, IndexEntry entry, long sign) {

@@ -19,6 +19,8 @@ import io.partita.engine.partitions.keyspace.Origin;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
+import io.partita.engine.partitions.partition.guards.IndexedValue;
+import io.partita.engine.partitions.partition.guards.StagedGuards;
 import io.partita.engine.partitions.partition.shards.ShardWriter;
 import io.partita.engine.partitions.partition.sizes.ItemCollections;
 import io.partita.engine.partitions.partition.sizes.Statistics;
@@ -26,10 +28,15 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.WriteBatch;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +49,7 @@ public final class ItemWriter {
     private final Statistics statistics;
     private final ChangeLog changes;
     private final ImmediateEntries entries;
+    private final StagedGuards guards;
     private final ItemCollections collections;
     private final PreparedItems prepared;
     private final Shares shares;
@@ -55,6 +63,7 @@ public final class ItemWriter {
             Statistics statistics,
             ChangeLog changes,
             ImmediateEntries entries,
+            StagedGuards guards,
             ItemCollections collections,
             PreparedItems prepared,
             Shares shares,
@@ -67,6 +76,7 @@ public final class ItemWriter {
         this.statistics = statistics;
         this.changes = changes;
         this.entries = entries;
+        this.guards = guards;
         this.collections = collections;
         this.prepared = prepared;
         this.shares = shares;
@@ -150,12 +160,13 @@ public final class ItemWriter {
         } else if (!isCheck && shares.isGuarded(storageKey, transaction)) {
             throw CatalogRefusals.guarded();
         }
-        Item before = read(storageKey);
+        IndexedValue value = guards.valueOf(storageKey);
+        Item before = value == null ? stored(storageKey) : guards.read(value, storageKey);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
             throw StoreException.conflict();
         }
-        boolean nothing = isCheck || (before == null && after == null);
+        boolean nothing = isCheck || (before == null && after == null && value == null);
         return new Change(
                 nothing ? null : place,
                 storageKey,
@@ -163,6 +174,34 @@ public final class ItemWriter {
                 after,
                 isCheck,
                 command instanceof ItemCommand.DeleteItem delete && delete.isExpiry());
+    }
+
+    /**
+     * Checks the unique values that a transaction hands from one row to another, if indexes stand for their guards.
+     *
+     * @throws StoreException TRANSACTION_CANCELED, as if the condition on a guard were false
+     */
+    public void checkHandOvers(List<Change> all) {
+        Map<ByteBuffer, Change> byKey = new HashMap<>();
+        Function<byte[], @Nullable Item> rowAfter = key -> {
+            if (byKey.isEmpty()) {
+                all.forEach(each -> byKey.put(ByteBuffer.wrap(each.storageKey()), each));
+            }
+            Change change = byKey.get(ByteBuffer.wrap(key));
+            return change == null ? stored(key) : change.after();
+        };
+        for (int i = 0; i < all.size(); i++) {
+            Change change = all.get(i);
+            IndexedValue value = change.isCheck() || change.before() == null || change.after() == null
+                    ? null
+                    : guards.valueOf(change.storageKey());
+            if (value != null && guards.isKeptByAnother(value, change.after(), rowAfter)) {
+                List<StoreException.Reason> reasons =
+                        new ArrayList<>(Collections.nCopies(all.size(), StoreException.Reason.NONE));
+                reasons.set(i, new StoreException.Reason(StoreException.conditionFailed(null)));
+                throw StoreException.cancelled(reasons);
+            }
+        }
     }
 
     /**
@@ -191,7 +230,7 @@ public final class ItemWriter {
     public void stagePrepared(long sequence, long time, byte[] storageKey, PreparedItem item) {
         Item after = item.after();
         PartitionPlace place = catalog.hosted(storageKey);
-        Item before = read(storageKey);
+        Item before = stored(storageKey);
         if (place != null && (before != null || after != null)) {
             stage(
                     place,
@@ -239,12 +278,29 @@ public final class ItemWriter {
 
     /** The item as it is with what is staged. */
     public @Nullable Item read(byte[] storageKey) {
+        IndexedValue value = guards.valueOf(storageKey);
+        return value == null ? stored(storageKey) : guards.read(value, storageKey);
+    }
+
+    private @Nullable Item stored(byte[] storageKey) {
         byte[] bytes = writes.get(storageKey);
         return bytes == null ? null : ItemEncoding.decode(bytes);
     }
 
     private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry) {
-        return stage(place, storageKey, change, isExpiry, null);
+        if (guards.valueOf(storageKey) == null) {
+            return stage(place, storageKey, change, isExpiry, null);
+        }
+        // An index stands for this guard. A delete still removes one that was stored before the index was filled.
+        Item former = change.after() == null ? stored(storageKey) : null;
+        return former == null
+                ? WriteResponse.NO_COLLECTION
+                : stage(
+                        place,
+                        storageKey,
+                        new ChangeRecord(change.sequence(), former, null, change.transaction(), change.time()),
+                        isExpiry,
+                        null);
     }
 
     /**

@@ -3,22 +3,31 @@ package io.partita.engine.partitions.partition.pages;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.partition.guards.IndexedGuards;
+import io.partita.engine.partitions.partition.guards.IndexedValue;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a replica has committed, or a view of it. Safe for any number of threads. */
 public final class PartitionReader {
     private final OrderedReads store;
+    private final Supplier<IndexedGuards> guards;
 
-    public PartitionReader(OrderedReads store) {
+    public PartitionReader(OrderedReads store, Supplier<IndexedGuards> guards) {
         this.store = store;
+        this.guards = guards;
     }
 
     /** The item of a storage key, or null. */
     public @Nullable Item get(byte[] storageKey) {
+        IndexedValue value = guards.get().valueOf(storageKey);
+        if (value != null) {
+            return value.get(storageKey, store);
+        }
         byte[] bytes = store.get(storageKey);
         return bytes == null ? null : ItemEncoding.decode(bytes);
     }
@@ -26,8 +35,11 @@ public final class PartitionReader {
     /** The items of some storage keys, in their order, null where there is none. */
     public List<@Nullable Item> get(List<byte[]> storageKeys) {
         List<@Nullable Item> items = new ArrayList<>(storageKeys.size());
+        IndexedGuards indexed = guards.get();
         for (byte[] bytes : store.multiGet(storageKeys)) {
-            items.add(bytes == null ? null : ItemEncoding.decode(bytes));
+            byte[] storageKey = storageKeys.get(items.size());
+            IndexedValue value = indexed.valueOf(storageKey);
+            items.add(value != null ? value.get(storageKey, store) : bytes == null ? null : ItemEncoding.decode(bytes));
         }
         return items;
     }
@@ -45,12 +57,18 @@ public final class PartitionReader {
             return new PartialPage(List.of(), 0, 0, 0, List.of(), null);
         }
         PartialPage page;
-        try (OrderedStore.Entries entries = request.descending()
-                ? store.range(range.from(), range.to(), true)
-                : store.cachedRange(range.from(), range.to())) {
+        try (OrderedStore.Entries entries = entries(range, request.descending())) {
             page = new PageEvaluation(request, entries, this::get).page();
         }
         return page == null ? read(request.unreduced()) : page;
+    }
+
+    private OrderedStore.Entries entries(KeyRange range, boolean descending) {
+        IndexedValue value = guards.get().valueOf(range);
+        if (value != null) {
+            return value.range(range, descending, store);
+        }
+        return descending ? store.range(range.from(), range.to(), true) : store.cachedRange(range.from(), range.to());
     }
 
     /** All buckets are read from one state. */

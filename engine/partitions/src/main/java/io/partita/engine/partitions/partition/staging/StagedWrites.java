@@ -1,6 +1,8 @@
 package io.partita.engine.partitions.partition.staging;
 
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.key.KeyEncoding;
@@ -26,6 +28,11 @@ public final class StagedWrites {
     private Map<Key, WriteBatch.Change> latest = new HashMap<>();
     private final List<WriteBatch.Change> ranges = new ArrayList<>();
     private int lookedUp;
+
+    /** The changes of global indexes, as far as {@link #globalIndexes} has sorted them. */
+    private final NavigableMap<byte[], WriteBatch.Change> entries = new TreeMap<>(Arrays::compareUnsigned);
+
+    private int sorted;
 
     /** The commit time of each change, as far as {@link #at} has said it. */
     private long[] times = new long[FEW];
@@ -76,9 +83,9 @@ public final class StagedWrites {
     /** The rows of a small range, in order. */
     public NavigableMap<byte[], byte[]> range(KeyRange range) {
         NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
-        try (OrderedStore.Entries entries = store.range(range.from(), range.to(), false)) {
-            while (entries.next()) {
-                rows.put(entries.key(), entries.value());
+        try (OrderedStore.Entries stored = store.range(range.from(), range.to(), false)) {
+            while (stored.next()) {
+                rows.put(stored.key(), stored.value());
             }
         }
         for (WriteBatch.Change change : batch.changes()) {
@@ -94,6 +101,17 @@ public final class StagedWrites {
             }
         }
         return rows;
+    }
+
+    /** The entries of global indexes with what is staged now. It ignores removed ranges, which in a store of one process are dropped indexes. */
+    public OrderedReads globalIndexes() {
+        for (; sorted < position(); sorted++) {
+            WriteBatch.Change change = batch.changes().get(sorted);
+            if (change.kind() != WriteBatch.Kind.DELETE_RANGE && change.key()[0] == Space.GLOBAL_INDEX.code()) {
+                entries.put(change.key(), change);
+            }
+        }
+        return entries.isEmpty() ? store : new OverlaidRows(store, entries);
     }
 
     private static boolean covers(WriteBatch.Change range, byte[] key) {
@@ -143,6 +161,8 @@ public final class StagedWrites {
         latest = new HashMap<>();
         ranges.clear();
         lookedUp = 0;
+        entries.clear();
+        sorted = 0;
     }
 
     /** A key in a map. */

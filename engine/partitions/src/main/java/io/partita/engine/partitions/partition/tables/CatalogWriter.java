@@ -20,6 +20,7 @@ import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
+import io.partita.engine.partitions.partition.guards.StagedGuards;
 import io.partita.engine.partitions.partition.moves.PartitionInheritance;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
@@ -40,6 +41,7 @@ public final class CatalogWriter {
     private final StagedCluster cluster;
     private final StagedCatalog catalog;
     private final StagedWrites writes;
+    private final StagedGuards guards;
     private final DataRemoval removal;
     private final CopyWriter copies;
 
@@ -47,17 +49,20 @@ public final class CatalogWriter {
             StagedCluster cluster,
             StagedCatalog catalog,
             StagedWrites writes,
+            StagedGuards guards,
             DataRemoval removal,
             PartitionInheritance inheritance) {
         this.replicaSetId = catalog.replicaSetId();
         this.cluster = cluster;
         this.catalog = catalog;
         this.writes = writes;
+        this.guards = guards;
         this.removal = removal;
         this.copies = new CopyWriter(replicaSetId, catalog, removal, inheritance);
     }
 
     public Result stage(long sequence, CatalogCommand command) {
+        long version = catalog.staged().version();
         boolean ofCopies =
                 command instanceof AdoptTable || command instanceof ForgetTable || command instanceof ReportCopies;
         if (ofCopies == (replicaSetId == 0)) {
@@ -76,6 +81,7 @@ public final class CatalogWriter {
             change(command);
         }
         if (!ofCopies) {
+            guards.follow(version, this::dropTable);
             catalog.stage(catalog.staged().withCurrentStreams());
         }
         return Result.Done.DONE;

@@ -69,6 +69,7 @@ final class TransactionItems {
         if (changes.size() < commands.size()) {
             throw StoreException.cancelled(reasons);
         }
+        items.checkHandOvers(changes);
         return changes;
     }
 

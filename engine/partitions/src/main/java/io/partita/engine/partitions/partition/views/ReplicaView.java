@@ -7,10 +7,12 @@ import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.items.PreparedItems;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.pages.PartitionReader;
 import io.partita.engine.partitions.partition.sizes.PartitionSize;
+import io.partita.engine.partitions.partition.staging.OverlaidRows;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedReads;
 import io.partita.engine.storage.OrderedStore;
@@ -40,6 +42,7 @@ public final class ReplicaView implements AutoCloseable {
 
     private final KeyRanges ranges;
     private final OrderedStore.State state;
+    private final IndexedGuards guards;
     private final Recorder recorder;
     private final long frozenIndex;
     private final long openedAt;
@@ -101,9 +104,16 @@ public final class ReplicaView implements AutoCloseable {
      * @param frozenIndex of the last command that the state has
      * @param openedAt not below the time of any change in the state
      */
-    ReplicaView(OrderedStore.State state, Recorder recorder, long frozenIndex, long openedAt, Runnable onSealed) {
+    ReplicaView(
+            OrderedStore.State state,
+            IndexedGuards guards,
+            Recorder recorder,
+            long frozenIndex,
+            long openedAt,
+            Runnable onSealed) {
         this.ranges = recorder.ranges;
         this.state = state;
+        this.guards = guards;
         this.recorder = recorder;
         this.frozenIndex = frozenIndex;
         this.openedAt = openedAt;
@@ -204,7 +214,7 @@ public final class ReplicaView implements AutoCloseable {
 
     /** Reads the sealed view. */
     public PartitionReader reader() {
-        return new PartitionReader(Objects.requireNonNull(rows, "a view is read before it is sealed"));
+        return new PartitionReader(Objects.requireNonNull(rows, "a view is read before it is sealed"), () -> guards);
     }
 
     /** How many entries a partition has, by the sizes of the frozen state; empty if these are estimates. */

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.partition.views;
 
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 
 /**
  * Opens the views of a replica, and hands them the batches that are committed until they are sealed. Neither side waits for a disk that the
@@ -22,14 +24,16 @@ public final class ViewSource {
 
     private final OrderedStore store;
     private final StagedTime time;
+    private final Supplier<IndexedGuards> guards;
     private final Set<ReplicaView.Recorder> recorders = ConcurrentHashMap.newKeySet();
 
     /** The index of the batch that may be in the store but is not published in memory, or 0. */
     private volatile long unpublished;
 
-    public ViewSource(OrderedStore store, StagedTime time) {
+    public ViewSource(OrderedStore store, StagedTime time, Supplier<IndexedGuards> guards) {
         this.store = store;
         this.time = time;
+        this.guards = guards;
     }
 
     /** A view of what is committed. When this returns, the locks and the time in memory are at least as new. */
@@ -44,7 +48,8 @@ public final class ViewSource {
             while (index != 0 && index == unpublished) {
                 LockSupport.parkNanos(1);
             }
-            return new ReplicaView(state, recorder, index, time.committed(), () -> recorders.remove(recorder));
+            return new ReplicaView(
+                    state, guards.get(), recorder, index, time.committed(), () -> recorders.remove(recorder));
         } catch (RuntimeException failure) {
             recorders.remove(recorder);
             if (state != null) {

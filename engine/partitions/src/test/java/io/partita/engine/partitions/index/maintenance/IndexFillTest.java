@@ -32,6 +32,7 @@ import io.partita.engine.storage.open.OrderedStores;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class IndexFillTest {
@@ -81,6 +82,42 @@ final class IndexFillTest {
         apply(step);
 
         assertThat(store.get(entry.storageKey())).isNull();
+    }
+
+    @Test
+    void aStepOfOneProcessSkipsWhatWasWrittenSinceItsRead() {
+        replica = Replica.openAlone(store);
+        apply(new CatalogCommand.CreateTable(
+                TableDefinition.of("table", Samples.PK_SK), Instant.EPOCH, 1, Placement.EMBEDDED));
+        List<Item> read = Stream.of("same", "moved", "changed", "gone")
+                .map(key -> Samples.item("pk", key, "sk", 1, "g", "x"))
+                .toList();
+        read.forEach(this::put);
+        apply(new CatalogCommand.CreateIndex("table", GLOBAL, Placement.EMBEDDED));
+        Index index = table().globalIndexes().get(0);
+        int target = index.partitions().partitions().get(0).id();
+        long asOf = replica.appliedIndex();
+        List<Item> written = List.of(
+                read.get(0),
+                Samples.item("pk", "moved", "sk", 1, "g", "y"),
+                Samples.item("pk", "changed", "sk", 1, "g", "x", "n", 1));
+        written.forEach(this::put);
+        apply(new ItemCommand.DeleteItem(table().items().keyOf(read.get(3)), null, false));
+
+        apply(new IndexCommand.FillEntries(
+                new Route(table().partitions().partitions().get(0).id(), target),
+                asOf,
+                read.stream()
+                        .map(item -> new Mutation(asOf, index.keyspace().keyOf(item), ItemEncoding.encode(item)))
+                        .toList()));
+
+        assertThat(replica.reader()
+                        .get(Stream.concat(written.stream(), Stream.of(read.get(1), read.get(3)))
+                                .map(index.keyspace()::keyOf)
+                                .toList()))
+                .containsExactly(written.get(0), written.get(1), written.get(2), null, null);
+        assertThat(replica.size(target, index.id()).items()).isEqualTo(3);
+        assertThat(replica.changes().isEmpty()).isTrue();
     }
 
     /** Then no change is there to say how far the items have come that are read for the index. */

@@ -1,15 +1,15 @@
-package io.partita.planner.model.expression;
+package io.partita.engine.api.packed;
 
 import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.validation.KeyValidation;
-import io.partita.planner.model.type.ValueJson;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +35,22 @@ public final class PackedBytes {
     static final int ABOVE_ALL = 0xFF;
     static final int EXPONENT_BIAS = 0x4000;
 
+    private final Function<AttributeValue, String> documents;
     private byte[] bytes = new byte[32];
     private int length;
 
-    /** The key of some values. */
-    public static AttributeValue of(List<@Nullable AttributeValue> values) {
-        return new PackedBytes().addAll(values).key();
+    /** @param documents gives the text of a map, list or set */
+    public PackedBytes(Function<AttributeValue, String> documents) {
+        this.documents = documents;
+    }
+
+    /** The key of some values, none of which is a map, list or set. */
+    public static AttributeValue ofScalars(List<@Nullable AttributeValue> values) {
+        return new PackedBytes(document -> {
+                    throw new IllegalArgumentException("a " + document.type().words() + " is no scalar");
+                })
+                .addAll(values)
+                .key();
     }
 
     public PackedBytes addAll(List<@Nullable AttributeValue> values) {
@@ -68,7 +78,7 @@ public final class PackedBytes {
         put(value.type() == AttributeType.S ? TEXT : value.type() == AttributeType.B ? BINARY : DOCUMENT);
         byte[] content = value instanceof AttributeValue.BinaryValue binary
                 ? binary.bytes()
-                : (value instanceof AttributeValue.StringValue text ? text.value() : ValueJson.of(value))
+                : (value instanceof AttributeValue.StringValue text ? text.value() : documents.apply(value))
                         .getBytes(StandardCharsets.UTF_8);
         for (byte each : content) {
             put(each);

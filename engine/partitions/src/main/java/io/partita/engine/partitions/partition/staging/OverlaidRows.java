@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.partition.views;
+package io.partita.engine.partitions.partition.staging;
 
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.storage.OrderedReads;
@@ -12,13 +12,13 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of one state with some of them replaced or removed. */
-final class OverlaidRows implements OrderedReads {
+public final class OverlaidRows implements OrderedReads {
 
     private final OrderedReads below;
     private final NavigableMap<byte[], WriteBatch.Change> changes;
 
-    /** @param changes puts and deletes by their keys; no longer changed */
-    OverlaidRows(OrderedReads below, NavigableMap<byte[], WriteBatch.Change> changes) {
+    /** @param changes puts and deletes by their keys; not changed during a read */
+    public OverlaidRows(OrderedReads below, NavigableMap<byte[], WriteBatch.Change> changes) {
         this.below = below;
         this.changes = changes;
     }
@@ -53,7 +53,7 @@ final class OverlaidRows implements OrderedReads {
     }
 
     /** How many more rows a range has than in the state below. */
-    long growth(KeyRange range) {
+    public long growth(KeyRange range) {
         return changes.subMap(range.from(), range.to()).values().stream()
                 .mapToLong(change -> (change.operand() == null ? 0 : 1) - (below.get(change.key()) == null ? 0 : 1))
                 .sum();

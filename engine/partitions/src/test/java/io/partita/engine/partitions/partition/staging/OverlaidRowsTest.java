@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.partition.views;
+package io.partita.engine.partitions.partition.staging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.partita.planner.model.expression;
+package io.partita.engine.api.packed;
 
 import io.partita.engine.api.item.AttributeValue;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +25,7 @@ public final class UnpackedKey {
         } catch (BufferUnderflowException | IllegalArgumentException foreign) {
             return List.of();
         }
-        return PackedBytes.of(values).equals(key) ? values : List.of();
+        return PackedBytes.ofScalars(values).equals(key) ? values : List.of();
     }
 
     /** The value that some bytes begin with, or null if they end within it. */

@@ -1,4 +1,4 @@
-package io.partita.planner.model.expression;
+package io.partita.engine.api.packed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ class UnpackedKeyTest {
     void readsWhatWasPacked() {
         for (int seed = 0; seed < SEEDS; seed++) {
             List<AttributeValue> values = values(new Random(seed));
-            assertThat(UnpackedKey.of((BinaryValue) PackedBytes.of(values)))
+            assertThat(UnpackedKey.of((BinaryValue) PackedBytes.ofScalars(values)))
                     .as("seed %d", seed)
                     .isEqualTo(values);
         }
@@ -28,14 +28,15 @@ class UnpackedKeyTest {
     void otherBytesGiveTheirOwnValuesOrNone() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Random random = new Random(seed);
-            byte[] bytes =
-                    ((BinaryValue) PackedBytes.of(values(random))).bytes().clone();
+            byte[] bytes = ((BinaryValue) PackedBytes.ofScalars(values(random)))
+                    .bytes()
+                    .clone();
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
             BinaryValue key = new BinaryValue(Arrays.copyOf(bytes, 1 + random.nextInt(bytes.length)));
             assertThat(UnpackedKey.of(key))
                     .as("seed %d", seed)
                     .matches(values -> values.isEmpty()
-                            || PackedBytes.of(List.copyOf(values)).equals(key));
+                            || PackedBytes.ofScalars(List.copyOf(values)).equals(key));
         }
     }
 

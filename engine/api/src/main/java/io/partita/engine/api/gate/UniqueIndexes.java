@@ -1,0 +1,98 @@
+package io.partita.engine.api.gate;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the indexes whose keys are exactly the values of unique constraints, so that their entries can stand for guards. Data directories
+ * lack those guards. So a later release may accept more indexes here, but never fewer.
+ */
+public final class UniqueIndexes {
+    /** The types of text that a guard has as the row does. It has times and text without case in another form. */
+    private static final Pattern EXACT_TEXT =
+            Pattern.compile("(S|STRING|TEXT|CLOB|UUID|(BP|VAR|NVAR|LONGVAR)?CHAR|CHARACTER( VARYING)?)( ?\\(.*)?");
+
+    private static final Pattern BARE_NAME = Pattern.compile("[A-Za-z_]\\w*");
+
+    private UniqueIndexes() {}
+
+    /** The ids of the constraints that an index can serve. It has to be ordered, because that keeps older releases from opening its directory. */
+    public static List<AttributeValue> servedBy(TableDefinition table, IndexDefinition index) {
+        KeySchema key = index.key();
+        boolean isFit = index.isGlobal()
+                && key.ordered()
+                && key.partitions().size() == 1
+                && table.takesAnyIndexKeys()
+                && key.attributes().stream().allMatch(attribute -> isExactColumn(table, attribute));
+        return !isFit
+                ? List.of()
+                : uniques(table.rules())
+                        .filter(unique -> !unique.containsKey("condition") && areColumnsOf(key, unique.get("parts")))
+                        .map(unique -> unique.get("id"))
+                        .toList();
+    }
+
+    /** Whether a table has the unique constraint of an id, and keeps it after a change that is under way. */
+    public static boolean keeps(TableDefinition table, AttributeValue id) {
+        return Stream.of(table.rules(), rulesAfterChange(table))
+                .allMatch(rules -> uniques(rules).anyMatch(unique -> id.equals(unique.get("id"))));
+    }
+
+    private static Map<String, AttributeValue> rulesAfterChange(TableDefinition table) {
+        try {
+            return table.rules().get("change") instanceof AttributeValue.MapValue change
+                    ? SchemaEncoding.decode(new StoredMap(change.entries()).value("schema"))
+                            .rules()
+                    : table.rules();
+        } catch (IllegalArgumentException | ArithmeticException | StoreException damaged) {
+            return table.rules();
+        }
+    }
+
+    /** The unique constraints that have guards. A client can store any document as rules. */
+    private static Stream<Map<String, AttributeValue>> uniques(Map<String, AttributeValue> rules) {
+        return elements(rules.get("constraints")).stream()
+                .flatMap(
+                        each -> each instanceof AttributeValue.MapValue map ? Stream.of(map.entries()) : Stream.empty())
+                .filter(each -> AttributeValue.of("unique").equals(each.get("kind"))
+                        && each.get("id") instanceof AttributeValue.NumberValue id
+                        && id.value().signum() > 0);
+    }
+
+    private static List<AttributeValue> elements(@Nullable AttributeValue value) {
+        return value instanceof AttributeValue.ListValue list ? list.elements() : List.of();
+    }
+
+    private static boolean isExactColumn(TableDefinition table, KeySchema.KeyAttribute attribute) {
+        return table.columns().stream()
+                .anyMatch(column -> column.name().equals(attribute.name())
+                        && column.type() == attribute.type()
+                        && (column.type() != AttributeType.S
+                                || EXACT_TEXT.matcher(column.typeName()).matches()));
+    }
+
+    private static boolean areColumnsOf(KeySchema key, @Nullable AttributeValue parts) {
+        List<AttributeValue> texts = elements(parts);
+        return texts.size() == key.attributes().size()
+                && IntStream.range(0, texts.size())
+                        .allMatch(i -> isNameOf(key.attributes().get(i).name(), texts.get(i)));
+    }
+
+    private static boolean isNameOf(String column, AttributeValue sql) {
+        return sql.equals(AttributeValue.of("\"" + column.replace("\"", "\"\"") + "\""))
+                || (sql.equals(AttributeValue.of(column))
+                        && BARE_NAME.matcher(column).matches());
+    }
+}

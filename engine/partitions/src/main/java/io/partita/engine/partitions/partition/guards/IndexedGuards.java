@@ -1,0 +1,138 @@
+package io.partita.engine.partitions.partition.guards;
+
+import io.partita.engine.api.gate.GuardItems;
+import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.gate.UniqueIndexes;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.packed.PackedBytes;
+import io.partita.engine.api.packed.UnpackedKey;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.storage.key.KeyBuffer;
+import io.partita.engine.storage.key.KeyEncoding;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The guards of one catalog for which the entries of an index stand. Immutable. */
+public final class IndexedGuards {
+    /** Those of a cluster, whose entries arrive after the commit of their row. */
+    public static final IndexedGuards NONE = new IndexedGuards(Map.of());
+
+    private final Map<Integer, Served> byGuardTable;
+
+    /** A guard table, the table that holds it, and the indexes of that table by the ids of the constraints that they serve. */
+    private record Served(Table guards, Table owner, Map<AttributeValue, Index> indexes) {}
+
+    private IndexedGuards(Map<Integer, Served> byGuardTable) {
+        this.byGuardTable = byGuardTable;
+    }
+
+    static IndexedGuards of(Catalog catalog) {
+        Map<Integer, Served> all = new HashMap<>();
+        for (Table owner : catalog.tables()) {
+            String name = GuardOwners.guardsOf(owner.definition(), owner.created());
+            Table guards = name == null ? null : catalog.table(name);
+            if (guards != null && guards.key().equals(GuardItems.KEY)) {
+                // No index has all values of a guard table that two tables claim.
+                all.put(
+                        guards.id(),
+                        new Served(guards, owner, all.containsKey(guards.id()) ? Map.of() : indexes(owner)));
+            }
+        }
+        all.values().removeIf(served -> served.indexes().isEmpty());
+        return new IndexedGuards(Map.copyOf(all));
+    }
+
+    private static Map<AttributeValue, Index> indexes(Table owner) {
+        Map<AttributeValue, Index> indexes = new HashMap<>();
+        for (Index index : owner.globalIndexes()) {
+            if (index.status() == TableDescription.Status.ACTIVE) {
+                UniqueIndexes.servedBy(owner.definition(), index.definition())
+                        .forEach(id -> indexes.putIfAbsent(id, index));
+            }
+        }
+        return indexes;
+    }
+
+    /** The ids of the guard tables of which indexes serve some constraints. */
+    public Set<Integer> guardTables() {
+        return byGuardTable.keySet();
+    }
+
+    /** The ids of those constraints. */
+    public Set<AttributeValue> constraints(int guardTable) {
+        Served served = byGuardTable.get(guardTable);
+        return served == null ? Set.of() : Set.copyOf(served.indexes().keySet());
+    }
+
+    /** The guard tables that lack guards in a later catalog, because a constraint has outlived its index. */
+    List<Table> incompleteIn(Catalog catalog, IndexedGuards later) {
+        List<Table> incomplete = new ArrayList<>();
+        byGuardTable.forEach((id, served) -> {
+            Table owner = catalog.table(served.owner().id());
+            Table guards = catalog.table(id);
+            if (owner != null
+                    && guards != null
+                    && guards.name().equals(served.guards().name())
+                    && served.indexes().keySet().stream()
+                            .anyMatch(constraint -> !later.constraints(id).contains(constraint)
+                                    && UniqueIndexes.keeps(owner.definition(), constraint))) {
+                incomplete.add(guards);
+            }
+        });
+        return incomplete;
+    }
+
+    /** The value whose guard or link has a storage key, or null if the item of that key is stored. */
+    public @Nullable IndexedValue valueOf(byte[] storageKey) {
+        Served served =
+                byGuardTable.isEmpty() || storageKey.length <= Keyspace.KEY_AT || storageKey[0] != Space.ITEMS.code()
+                        ? null
+                        : byGuardTable.get(Keyspace.idOf(storageKey));
+        // The key of a long value ends in a digest.
+        if (served == null
+                || !(KeyEncoding.read(ByteBuffer.wrap(storageKey).position(Keyspace.KEY_AT))
+                        instanceof AttributeValue.BinaryValue packed)
+                || packed.bytes().length >= PackedBytes.LIMIT) {
+            return null;
+        }
+        List<AttributeValue> parts = UnpackedKey.of(packed);
+        Index index = parts.isEmpty() ? null : served.indexes().get(parts.get(0));
+        KeyRange entries = index == null ? null : entries(index.keyspace(), parts.subList(1, parts.size()));
+        return entries == null
+                ? null
+                : new IndexedValue(served.guards().items(), packed, served.owner(), index.keyspace(), entries);
+    }
+
+    /** The same for the range of a query. A scan shows only stored items. */
+    public @Nullable IndexedValue valueOf(KeyRange range) {
+        return range.isOfOneHash() ? valueOf(range.from()) : null;
+    }
+
+    /** Returns null if one of the values is NULL, or has a type for which the index has no entry. */
+    private static @Nullable KeyRange entries(Keyspace index, List<AttributeValue> values) {
+        List<KeySchema.KeyAttribute> attributes = index.key().attributes();
+        if (values.size() != attributes.size()) {
+            return null;
+        }
+        for (int i = 0; i < values.size(); i++) {
+            if (values.get(i).type() != attributes.get(i).type()) {
+                return null;
+            }
+        }
+        KeyBuffer prefix = index.begin(values.get(0));
+        values.subList(1, values.size()).forEach(value -> KeyEncoding.append(prefix, value));
+        return KeyRange.ofPrefix(prefix.toByteArray());
+    }
+}
