@@ -417,7 +417,7 @@ class GateTest {
 
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
-    void changesOfTheTableMissNoWrite(boolean isOrdered, int guardsOfARow) {
+    void changesOfTheTableMissNoWrite(boolean isOrdered, long guardsOfARow) {
         clients.run("CREATE TABLE items (id INT PRIMARY KEY, a INT, b INT, c INT) WITH (ordered = " + isOrdered + ")");
         AtomicBoolean isChanged = new AtomicBoolean();
         AtomicInteger rows = new AtomicInteger();
