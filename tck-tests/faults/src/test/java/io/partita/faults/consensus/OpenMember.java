@@ -85,7 +85,7 @@ final class OpenMember implements ConsensusGroup {
 
     @Override
     public long leadingTerm() {
-        return member.knowsCommit() ? member.term() : 0;
+        return set.defect().leadingTerm(member.knowsCommit() ? member.term() : 0);
     }
 
     @Override

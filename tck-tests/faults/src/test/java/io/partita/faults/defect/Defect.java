@@ -18,6 +18,11 @@ public interface Defect {
         return sound;
     }
 
+    /** The term in which a member believes that it leads, or 0. */
+    default long leadingTerm(long sound) {
+        return sound;
+    }
+
     /** What is sent to a follower that has fallen behind the log. */
     default OrderedStore snapshot(OrderedStore sound) {
         return sound;

@@ -6,6 +6,10 @@ import java.util.function.Supplier;
 
 /** A strong read does not ask whether somebody else leads by now. */
 public final class StaleStrongRead implements Defect {
+    @Override
+    public long leadingTerm(long sound) {
+        return 1;
+    }
 
     @Override
     public ReplicationGroup group(ReplicationGroup sound, Supplier<Replica> replica) {

@@ -46,7 +46,7 @@ final class PlantedDefectsTest {
     List<DynamicTest> eachDefectIsFound() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
-                planted(new StaleStrongRead(), 77, Focus.TRANSACTIONS, WRONG_HISTORY),
+                planted(new StaleStrongRead(), 83, Focus.TRANSACTIONS, WRONG_HISTORY),
                 planted(new DroppedChange(), 27, Focus.NONE, WRONG_INDEX),
                 planted(new DroppedAtSplit(), 77, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),

@@ -36,7 +36,7 @@ final class SnapshotMomentsTest {
 
     @Test
     void anUncheckedMarkIsFound() {
-        isFound(ReadDesign.UNCHECKED_MARKS, Defect.NONE, 1);
+        isFound(ReadDesign.UNCHECKED_MARKS, Defect.NONE, 5);
     }
 
     @Test
@@ -46,7 +46,7 @@ final class SnapshotMomentsTest {
 
     @Test
     void commitTimesAloneGiveNoMoment() {
-        isFound(ReadDesign.COMMIT_TIME, Defect.NONE, 1);
+        isFound(ReadDesign.COMMIT_TIME, Defect.NONE, 6);
     }
 
     /** @param firstSeed one that has found a wrong read; any other only takes longer */
