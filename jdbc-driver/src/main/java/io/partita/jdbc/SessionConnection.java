@@ -145,7 +145,7 @@ final class SessionConnection extends TransactedConnection {
         try {
             return KeyedQuery.of(engine().prepare(text, options), keys, engine().catalog());
         } catch (RuntimeException failure) {
-            throw SqlErrors.of(failure);
+            throw SqlErrors.in(dialect(), SqlErrors.of(failure));
         } catch (StackOverflowError tooDeep) {
             throw SqlErrors.of(tooDeep);
         }

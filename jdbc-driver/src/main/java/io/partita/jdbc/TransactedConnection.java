@@ -28,7 +28,7 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
         if (dialect().has(Meaning.FAILED_TRANSACTIONS)) {
             transactions.fail(failure);
         }
-        return failure;
+        return SqlErrors.in(dialect(), failure);
     }
 
     private void warnIfFailed() {

@@ -43,6 +43,7 @@ import io.partita.parser.syntax.Expression.StepInto;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Expression.TemporalLiteral;
 import io.partita.parser.syntax.Expression.Trim;
+import io.partita.parser.syntax.LongSum;
 import io.partita.parser.syntax.Query;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -175,6 +176,10 @@ final class ExpressionFormatter {
     }
 
     private void call(FunctionCall call) {
+        if (LongSum.is(call)) {
+            sum(call.arguments());
+            return;
+        }
         boolean before = keepsArrows;
         keepsArrows |= call.name().text().equalsIgnoreCase("POSTGRESQL");
         formatters.calls().call(call);
@@ -223,6 +228,7 @@ final class ExpressionFormatter {
     private void stepInto(StepInto step) {
         boolean bare = step.base() instanceof ScalarSubquery
                 || (step.base() instanceof FunctionCall call
+                        && !LongSum.is(call)
                         && call.over().isEmpty()
                         && call.filter().isEmpty()
                         && call.withinGroup().isEmpty());
@@ -242,10 +248,26 @@ final class ExpressionFormatter {
 
     /** From the left: on the right, the same strength is not enough. */
     private void arithmetic(Arithmetic arithmetic) {
+        left(arithmetic);
+        right(arithmetic);
+    }
+
+    private void sum(List<Expression> terms) {
+        left(LongSum.step(terms, 1));
+        for (int place = 1; place < terms.size(); place++) {
+            right(LongSum.step(terms, place));
+        }
+    }
+
+    private void left(Arithmetic arithmetic) {
         Strength strength = Strength.of(arithmetic);
         enclosedIf(
                 Strength.of(arithmetic.left()).compareTo(strength) < 0 || showsArrow(arithmetic.left()),
                 arithmetic.left());
+    }
+
+    private void right(Arithmetic arithmetic) {
+        Strength strength = Strength.of(arithmetic);
         sql.add(" ").add(arithmetic.operator().symbol()).add(" ");
         enclosedIf(
                 Strength.of(arithmetic.right()).compareTo(strength) <= 0 || showsArrow(arithmetic.right()),

@@ -3,6 +3,7 @@ package io.partita.parser;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.NumberLiteral;
+import io.partita.parser.syntax.LongSum;
 import java.util.Map;
 
 /** How tightly an expression holds together, from OR to what needs no parentheses anywhere. */
@@ -39,6 +40,9 @@ enum Strength {
                 case PLUS, MINUS -> ADDITION;
                 case TIMES, DIVIDE, REMAINDER -> MULTIPLICATION;
             };
+        }
+        if (expression instanceof Expression.FunctionCall call && LongSum.is(call)) {
+            return ADDITION;
         }
         if (expression instanceof NumberLiteral number && number.value().signum() < 0) {
             return SIGN;

@@ -130,6 +130,10 @@ final class WriteFormatter {
 
     private void conflictOf(ConflictOf conflict) {
         parts(conflict.parts());
+        conflict.condition().ifPresent(condition -> {
+            sql.add(" WHERE ");
+            formatters.expressions().expression(condition);
+        });
         CONFLICTS.run(this, conflict.action());
     }
 

@@ -81,7 +81,7 @@ class BoundsTest {
     static List<Arguments> chains() {
         return List.of(
                 Arguments.of("a", " || b"),
-                Arguments.of("a", " + b"),
+                Arguments.of("a", " + b || c"),
                 Arguments.of("a", " * b"),
                 Arguments.of("a", " = b"),
                 Arguments.of("a", " IS NULL"),
@@ -208,5 +208,11 @@ class BoundsTest {
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" + b", " - 2 * b", " + -b::int", " - CASE WHEN a THEN 1 END", " + (a - b)", " + f(b)"})
+    void aSumMayHaveAnyNumberOfTerms(String term) {
+        assertReadsAndPrints("SELECT a" + term.repeat(2_000));
     }
 }

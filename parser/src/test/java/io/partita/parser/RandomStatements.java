@@ -257,6 +257,7 @@ final class RandomStatements {
                 false,
                 Optional.of(new ConflictOf(
                         dice.list(1, 2, () -> new Expression.PathExpression(dice.name(), List.of(), NONE)),
+                        Optional.empty(),
                         new Statement.DoOverwrite(NONE),
                         NONE)),
                 Optional.empty(),
@@ -285,7 +286,9 @@ final class RandomStatements {
         if (dice.chance(10)) {
             return new Statement.ConflictOn(dice.name(), conflictAction(), NONE);
         }
-        return dice.chance(30) ? new ConflictOf(expressions.some(1, 2, 0), conflictAction(), NONE) : conflictAction();
+        return dice.chance(30)
+                ? new ConflictOf(expressions.some(1, 2, 0), Optional.empty(), conflictAction(), NONE)
+                : conflictAction();
     }
 
     private OnConflict conflictAction() {

@@ -9,6 +9,7 @@ import io.partita.jdbc.statement.BoundParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -130,7 +131,9 @@ public final class CopyLoad {
             for (int place = 0; place < values.size(); place++) {
                 AttributeValue value = values.get(place);
                 if (value != null) {
-                    AttributeValue unused = rules.of(plan.columns().get(place)).assign(value, arguments);
+                    ColumnRule column = rules.of(plan.columns().get(place));
+                    values.set(place, column.ofText(value, arguments));
+                    AttributeValue unused = column.assign(value, arguments);
                 }
             }
         } catch (QueryException refusal) {

@@ -2,8 +2,12 @@ package io.partita.jdbc.error;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
+import java.sql.BatchUpdateException;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
@@ -13,6 +17,7 @@ import java.sql.SQLNonTransientException;
 import java.sql.SQLSyntaxErrorException;
 import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +43,29 @@ public final class SqlErrors {
     /** A refusal of a part of a value, with the name of the part. */
     public static SQLException within(String part, SQLException refusal) {
         return make(refusal.getSQLState(), part + ": " + refusal.getMessage(), refusal);
+    }
+
+    /** A failure with the SQLSTATE that a dialect has for it. */
+    public static SQLException in(SessionOptions.Dialect dialect, SQLException failure) {
+        PostgresqlState state = dialect.has(Meaning.POSTGRESQL_STATES) ? PostgresqlState.of(failure) : null;
+        if (state == null || !failure.getSQLState().regionMatches(0, state.sqlState(), 0, 2)) {
+            return failure;
+        }
+        SQLException restated = failure instanceof BatchUpdateException batch
+                ? new BatchUpdateException(
+                        batch.getMessage(),
+                        state.sqlState(),
+                        batch.getErrorCode(),
+                        batch.getLargeUpdateCounts(),
+                        batch.getCause())
+                : make(state.sqlState(), failure.getMessage(), failure.getCause());
+        Stream.of(failure.getSuppressed()).forEach(restated::addSuppressed);
+        for (SQLException next = failure.getNextException(); next != null; next = next.getNextException()) {
+            PostgresqlState own = PostgresqlState.of(next);
+            restated.setNextException(
+                    make(own == null ? next.getSQLState() : own.sqlState(), next.getMessage(), next.getCause()));
+        }
+        return restated;
     }
 
     /** A database that has not opened in time. */

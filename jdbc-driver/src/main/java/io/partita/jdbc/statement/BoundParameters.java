@@ -48,7 +48,7 @@ public final class BoundParameters {
     private Map<Integer, SqlType> times = Map.of();
 
     public BoundParameters(PreparedQuery query) {
-        this.hasWholeDivision = query.source().options().dialect().has(Meaning.WHOLE_DIVISION);
+        this.hasWholeDivision = query.source().options().dialect().has(Meaning.TYPED_NUMBERS);
         this.descriptions = query.parameters();
         this.values = new AttributeValue[descriptions.size()];
         this.given = new boolean[descriptions.size()];

@@ -16,6 +16,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Nested;
 import io.partita.parser.syntax.SortItem;
+import io.partita.parser.syntax.TypeName;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -246,7 +247,7 @@ final class CallBuilder {
                 source.position(context));
     }
 
-    private CurrentTime currentTime(PartitaParser.CurrentTimeContext context) {
+    private Expression currentTime(PartitaParser.CurrentTimeContext context) {
         TemporalKind kind = switch (context.start.getType()) {
             case PartitaParser.CURRENT_DATE -> TemporalKind.DATE;
             case PartitaParser.CURRENT_TIME, PartitaParser.LOCALTIME -> TemporalKind.TIME;
@@ -254,7 +255,11 @@ final class CallBuilder {
         };
         Optional<Integer> precision =
                 Optional.ofNullable(context.INTEGER()).map(digits -> precision(digits.getSymbol()));
-        return new CurrentTime(kind, precision, source.position(context));
+        CurrentTime now = new CurrentTime(kind, precision, source.position(context));
+        return context.start.getType() == PartitaParser.LOCALTIMESTAMP
+                        && builders.expressions().isPostgresql()
+                ? new Expression.Cast(now, new TypeName("TIMESTAMP", List.of(), now.position()), false, now.position())
+                : now;
     }
 
     private int precision(Token digits) {

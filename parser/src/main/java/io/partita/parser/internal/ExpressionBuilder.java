@@ -39,6 +39,10 @@ final class ExpressionBuilder {
         this.builders = builders;
     }
 
+    boolean isPostgresql() {
+        return isPostgresql;
+    }
+
     Expression expression(PartitaParser.ExpressionContext context) {
         int count = context.getChildCount();
         if (count == 1) {

@@ -102,6 +102,17 @@ final class ForeignSpellings {
         }
     }
 
+    /** Without pairs, JSON_OBJECT is PostgreSQL's function of arrays, which may have one argument. */
+    static void readJsonObjectAsName(TokenList tokens) {
+        boolean mayHavePairs = false;
+        for (int at = tokens.size() - 1; at >= 0; at--) {
+            mayHavePairs |= tokens.type(at) == PartitaLexer.VALUE || tokens.type(at) == PartitaLexer.COLON;
+            if (tokens.type(at) == PartitaLexer.JSON_OBJECT && !mayHavePairs) {
+                tokens.setType(at, PartitaLexer.IDENTIFIER);
+            }
+        }
+    }
+
     /** Outside of PostgreSQL's dialect, a subscript is computed only within {@code POSTGRESQL(…)}. */
     static void keepSubscriptsConstant(TokenList tokens) {
         for (int at = 0; at < tokens.size(); at++) {

@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import io.partita.parser.syntax.LongSum;
 import org.antlr.v4.runtime.CommonToken;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ final class NestingLevel {
     private final @Nullable CommonToken opener;
     private final int depth;
     private int operators;
+    private int signs;
+    private int ofTerm;
+    private int tallestTerm;
     private int held;
     private int betweens;
     private int tallestSegment;
@@ -51,7 +55,7 @@ final class NestingLevel {
     }
 
     int height() {
-        int segment = Math.max(tallestSegment, operators + held);
+        int segment = Math.max(tallestSegment, operators + sum() + held);
         return Math.max(tallestBody, segment + joins)
                 + (hasOnlyUnionAll ? Math.min(setOperations, LONG_UNION) : setOperations);
     }
@@ -82,10 +86,18 @@ final class NestingLevel {
             case PartitaLexer.UNION, PartitaLexer.INTERSECT, PartitaLexer.EXCEPT -> setOperation(tokens, at);
             case PartitaLexer.BETWEEN -> {
                 betweens++;
+                endSum();
                 operators++;
             }
+            case PartitaLexer.PLUS, PartitaLexer.MINUS -> sign(Nesting.endsOperand(tokens.type(at - 1)));
+            case PartitaLexer.STAR,
+                    PartitaLexer.SLASH,
+                    PartitaLexer.PERCENT,
+                    PartitaLexer.DOUBLE_COLON,
+                    PartitaLexer.SUBSCRIPT_OPEN -> withinTerm();
             default -> {
                 if (isOperator(tokens.type(at))) {
+                    endSum();
                     operators++;
                 }
             }
@@ -93,7 +105,33 @@ final class NestingLevel {
         return height();
     }
 
+    /** The terms of a sum do not build on one another, and a {@link LongSum} is flat. */
+    private int sum() {
+        return Math.min(signs, LongSum.MOST_NESTED) + tallestTerm;
+    }
+
+    private void sign(boolean isBinary) {
+        if (isBinary) {
+            signs++;
+            ofTerm = 0;
+        } else {
+            withinTerm();
+        }
+    }
+
+    private void withinTerm() {
+        tallestTerm = Math.max(tallestTerm, ++ofTerm);
+    }
+
+    private void endSum() {
+        operators += sum();
+        signs = 0;
+        ofTerm = 0;
+        tallestTerm = 0;
+    }
+
     private void separate() {
+        endSum();
         tallestSegment = Math.max(tallestSegment, operators + held);
         operators = 0;
         held = 0;

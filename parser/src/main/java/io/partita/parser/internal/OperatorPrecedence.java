@@ -3,6 +3,7 @@ package io.partita.parser.internal;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.ArithmeticOperator;
+import io.partita.parser.syntax.LongSum;
 import io.partita.parser.syntax.Position;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,16 @@ import org.antlr.v4.runtime.tree.TerminalNode;
 
 /** Groups the flat list of operands and operators: {@code ^}, then {@code * / %}, then {@code + -}, then all others, each from the left. */
 final class OperatorPrecedence {
-    private record Part(Expression expression, Token first, Token last) {}
+    /** @param signs the additions and subtractions along the left edge of the tree, outside of parentheses */
+    private record Part(Expression tree, int signs, Token first, Token last) {
+        Part(Expression tree, Token first, Token last) {
+            this(tree, 0, first, last);
+        }
+
+        Expression expression() {
+            return signs > LongSum.MOST_NESTED ? LongSum.of(tree, signs) : tree;
+        }
+    }
 
     private final Source source;
     private final ExpressionBuilder expressions;
@@ -98,10 +108,12 @@ final class OperatorPrecedence {
         Part left = parts.pop();
         Token sign = operators.pop();
         Position position = source.position(left.first(), right.last());
+        boolean adds = sign.getType() == PartitaParser.PLUS || sign.getType() == PartitaParser.MINUS;
         Expression joined = isCall(sign)
                 ? expressions.operator(sign, left.expression(), right.expression(), position)
-                : new Arithmetic(operator(sign.getType()), left.expression(), right.expression(), position);
-        parts.push(new Part(joined, left.first(), right.last()));
+                : new Arithmetic(
+                        operator(sign.getType()), adds ? left.tree() : left.expression(), right.expression(), position);
+        parts.push(new Part(joined, adds ? left.signs() + 1 : 0, left.first(), right.last()));
     }
 
     private static int strength(Token sign) {

@@ -39,6 +39,7 @@ public final class StatementReader {
         if (spelling.isPostgresql()) {
             NumberedParameters.refuseMixed(source, tokens);
             ForeignSpellings.readMissingAsName(tokens);
+            ForeignSpellings.readJsonObjectAsName(tokens);
         } else {
             ForeignSpellings.keepSubscriptsConstant(tokens);
         }

@@ -126,7 +126,6 @@ final class WriteBuilder {
         return new InsertRows(List.of(), List.of(new Expression.RowValue(List.of(), position)), position);
     }
 
-    /** The condition after the columns only points to a partial index, which its columns find as well. */
     private OnConflict onConflict(PartitaParser.OnConflictContext context) {
         OnConflict action = conflictAction(context);
         if (context.identifier() != null) {
@@ -136,7 +135,10 @@ final class WriteBuilder {
         return context.parenthesized() == null
                 ? action
                 : new ConflictOf(
-                        builders.expressions().separated(context.parenthesized(), 1), action, source.position(context));
+                        builders.expressions().separated(context.parenthesized(), 1),
+                        builders.queries().where(context.where(0) == context.changed ? null : context.where(0)),
+                        action,
+                        source.position(context));
     }
 
     private OnConflict conflictAction(PartitaParser.OnConflictContext context) {
@@ -178,6 +180,7 @@ final class WriteBuilder {
                                             builders.names().columns(context.key).stream()
                                                     .map(ImpliedQueries::column)
                                                     .toList(),
+                                            Optional.empty(),
                                             action,
                                             position)),
                     Optional.empty(),

@@ -112,7 +112,8 @@ public sealed interface Statement extends Node {
     sealed interface OnConflict extends Node {}
 
     /** {@code ON CONFLICT (columns) DO …}: only for a conflict in these columns or expressions. */
-    record ConflictOf(List<Expression> parts, OnConflict action, Position position) implements OnConflict {
+    record ConflictOf(List<Expression> parts, Optional<Expression> condition, OnConflict action, Position position)
+            implements OnConflict {
         public ConflictOf {
             parts = List.copyOf(parts);
         }

@@ -1,9 +1,11 @@
 package io.partita.pgwire.frame;
 
 import io.partita.engine.api.error.ControlCharacters;
+import io.partita.jdbc.error.SqlErrors;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.SessionOptions;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -52,11 +54,9 @@ public final class ErrorResponse {
      * @param offset where the statement begins in that text
      */
     public static ErrorResponse of(SQLException failure, String text, int offset) {
+        String state = SqlErrors.in(SessionOptions.Dialect.POSTGRESQL, failure).getSQLState();
         ErrorResponse error = new ErrorResponse(
-                ServerMessage.ERROR,
-                "ERROR",
-                STATES.getOrDefault(failure.getSQLState(), failure.getSQLState()),
-                failure.getMessage());
+                ServerMessage.ERROR, "ERROR", STATES.getOrDefault(state, state), failure.getMessage());
         if (failure.getMessage().equals(CHANGED_RESULT)) {
             error.fields.put('R', "RevalidateCachedQuery");
         }

@@ -61,8 +61,12 @@ final class DefinitionExecutor {
 
     void execute(Plan.Defining plan) {
         try {
-            rehearseChangeOfType(steps(plan).toList());
-            dispatch(plan);
+            List<Plan.Defining> steps = steps(plan).toList();
+            if (steps.stream().anyMatch(Plan.ChangingType.class::isInstance)) {
+                new TypeChange(catalog.types(), changes, this::dispatch).run(steps);
+            } else {
+                dispatch(plan);
+            }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
@@ -72,17 +76,6 @@ final class DefinitionExecutor {
         return plan instanceof Plan.InOrder several
                 ? several.plans().stream().flatMap(DefinitionExecutor::steps)
                 : Stream.of(plan);
-    }
-
-    /** Lets a row refuse the change of a type before any table or view has it. The first step takes itself back if it fails. */
-    private void rehearseChangeOfType(List<Plan.Defining> steps) {
-        if (steps.stream().anyMatch(step -> step instanceof Plan.ChangingType type && type.after() != null)) {
-            for (Plan.Defining step : steps.subList(1, steps.size())) {
-                if (step instanceof Plan.ChangingTable table && table.rows().dependsOnRows()) {
-                    changes.rehearse(table);
-                }
-            }
-        }
     }
 
     private void dispatch(Plan.Defining plan) {

@@ -3,6 +3,7 @@ package io.partita.session.wire;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import org.jspecify.annotations.Nullable;
@@ -18,19 +19,20 @@ public record Failure(
         String message,
         Position position,
         @Nullable ErrorCode storeCode,
-        String storeMessage) {
+        String storeMessage,
+        @Nullable PostgresqlState state) {
     public static Failure of(QueryException failure) {
         Position position = failure.position();
         String message = String.valueOf(failure.getMessage())
                 .substring(position.equals(Position.NONE) ? 0 : (position + ": ").length());
         return failure.getCause() instanceof StoreException cause
-                ? new Failure(failure.code(), message, position, cause.code(), String.valueOf(cause.getMessage()))
-                : new Failure(failure.code(), message, position, null, "");
+                ? new Failure(failure.code(), message, position, cause.code(), String.valueOf(cause.getMessage()), null)
+                : new Failure(failure.code(), message, position, null, "", failure.postgresqlState());
     }
 
     public QueryException exception() {
         return storeCode == null
-                ? new QueryException(code, message, position)
+                ? new QueryException(code, message, position).inPostgresql(state)
                 : QueryException.of(code, message, position, new StoreException(storeCode, storeMessage));
     }
 }

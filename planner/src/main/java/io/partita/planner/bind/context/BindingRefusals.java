@@ -27,7 +27,8 @@ public final class BindingRefusals {
     public static QueryException at(QueryException refusal, Position position) {
         return !refusal.position().equals(Position.NONE)
                 ? refusal
-                : new QueryException(refusal.code(), refusal.getMessage(), position);
+                : new QueryException(refusal.code(), refusal.getMessage(), position)
+                        .inPostgresql(refusal.postgresqlState());
     }
 
     public static QueryException starOfUnknownTable(Identifier table) {

@@ -17,22 +17,24 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tables grows as the statement is bound; shared by all levels
  * @param derived the views that have turned out to be derived tables; shared, too
+ * @param opened all views so far; shared, too
  * @param traced receives the form of each expression of the outermost view; usually null
  */
 public record OpenViews(
         List<String> names,
         Set<String> tables,
         Set<String> derived,
+        Set<String> opened,
         @Nullable Map<Expression, ValueForm> traced) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), null);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), null);
     }
 
     public static OpenViews tracing(Map<Expression, ValueForm> forms) {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), forms);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), forms);
     }
 
     /**
@@ -53,7 +55,8 @@ public record OpenViews(
                     "more than " + MAX_DEPTH + " views read each other: " + String.join(" reads ", longer)
                             + "; let some of them read the tables themselves");
         }
-        return new OpenViews(List.copyOf(longer), tables, derived, names.isEmpty() ? traced : null);
+        opened.add(name);
+        return new OpenViews(List.copyOf(longer), tables, derived, opened, names.isEmpty() ? traced : null);
     }
 
     public boolean isEmpty() {

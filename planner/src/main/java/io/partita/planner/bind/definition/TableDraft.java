@@ -30,6 +30,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ClockReading;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.Plan;
@@ -301,7 +302,9 @@ final class TableDraft {
     private static boolean varies(Scalar scalar, boolean withTime) {
         return (withTime && scalar instanceof Scalar.Now)
                 || (scalar instanceof Scalar.Call call
-                        && ((!call.function().isDeterministic() && !(call.function() instanceof ClockReading))
+                        && ((!call.function().isDeterministic()
+                                        && !(call.function() instanceof ClockReading
+                                                || call.function() instanceof RunningSum))
                                 || call.operands().stream().anyMatch(operand -> varies(operand, withTime))));
     }
 

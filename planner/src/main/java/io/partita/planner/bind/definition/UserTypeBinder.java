@@ -30,6 +30,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.UserType;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -58,9 +59,9 @@ final class UserTypeBinder {
             for (StringLiteral label : create.labels()) {
                 type = bounded(type.with(freeLabel(type, label), false, null), label);
             }
-            return new Plan.ChangingType(null, type);
+            return new Plan.ChangingType(null, type, binding.text());
         } else if (statement instanceof Statement.CreateDomain create) {
-            return new Plan.ChangingType(null, domain(create.declaration()));
+            return new Plan.ChangingType(null, domain(create.declaration()), binding.text());
         } else if (statement instanceof Statement.AddLabel add) {
             return add(add);
         } else if (statement instanceof Statement.AlterDomain alter) {
@@ -224,11 +225,16 @@ final class UserTypeBinder {
                         (table, slot) -> table.renameLabel(slot, renaming, rename.position())));
     }
 
-    /** The views change first, because their old text can be understood only while the tables have the old type. */
+    /** The text of a view can be understood only while all that it reads is unchanged. So a view changes before its views and its tables. */
     private Plan.Defining withViews(UserType type, Function<TypeInView, String> rewriting, Plan.Defining change) {
         List<Plan.Defining> plans = new ArrayList<>();
-        for (View view : binding.catalog().views().values()) {
-            String text = rewriting.apply(new TypeInView(type, view, binding));
+        List<TypeInView> uses = binding.catalog().views().values().stream()
+                .map(view -> new TypeInView(type, view, binding))
+                .sorted(Comparator.comparingInt(TypeInView::viewsRead).reversed())
+                .toList();
+        for (TypeInView use : uses) {
+            View view = use.view();
+            String text = rewriting.apply(use);
             if (!text.equals(view.query())) {
                 plans.add(new Plan.CreatingView(view.rewritten(text, view.tables(), null), List.of(), true, false));
             }
@@ -253,14 +259,14 @@ final class UserTypeBinder {
             }
             table.dropColumn(slot, drop.position());
         });
-        dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null)));
+        dropped.forEach(type -> plans.add(new Plan.ChangingType(type, null, binding.text())));
         return plans.isEmpty() ? new Plan.Unchanged() : new Plan.InOrder(plans);
     }
 
     private Plan.Defining change(
             UserType before, UserType after, Position position, BiConsumer<TableAlteration, Slot> ofColumn) {
         List<Plan.Defining> plans = changeColumns(List.of(before), position, ofColumn);
-        plans.add(new Plan.ChangingType(before, after));
+        plans.add(new Plan.ChangingType(before, after, binding.text()));
         return new Plan.InOrder(plans);
     }
 

@@ -61,7 +61,7 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
     }
 
     /** The name of a SQL table stands for all its columns, also those that an item lacks. */
-    private Expression orRow(Expression argument) {
+    Expression orRow(Expression argument) {
         SqlTable table = (scope != null
                         && argument instanceof PathExpression path
                         && path.steps().isEmpty())
@@ -104,7 +104,7 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
         return FunctionCall.of(new Identifier(name, false, at), List.of(arguments), at);
     }
 
-    private static FunctionCall as(FunctionCall call, String name, List<Expression> arguments) {
+    static FunctionCall as(FunctionCall call, String name, List<Expression> arguments) {
         return new FunctionCall(
                 new Identifier(name, false, call.name().position()),
                 call.distinct(),

@@ -92,7 +92,8 @@ public record CatalogOperands(ExpressionBinder expressions) {
         }
         String declared =
                 written instanceof Expression.Cast cast ? cast.type().name() : expressions.declaredType(value);
-        DeclaredType type = DeclaredType.of(Objects.requireNonNullElse(declared, "ANY"));
+        DeclaredType type = DeclaredType.of(Objects.requireNonNullElse(
+                declared, form.equals(ValueForm.SMALLINT) ? "SMALLINT" : form.equals(ValueForm.REAL) ? "REAL" : "ANY"));
         SqlType single = Objects.requireNonNullElse(
                 form.element(), column.type() == SqlType.LIST ? SqlType.JSON : column.type());
         return prefix

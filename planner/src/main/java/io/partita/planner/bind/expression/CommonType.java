@@ -4,8 +4,10 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
@@ -136,12 +138,12 @@ public final class CommonType {
     Scalar call(ScalarFunction function, List<Expression> written, List<Scalar> operands) {
         List<Integer> places = resultPlaces(function, operands.size());
         List<Scalar> results = places.stream().map(operands::get).toList();
-        if (documents.expressions().binding().has(Meaning.CHECKED_TEXT)) {
-            requireLabels(
-                    resultPlaces(function, written.size()).stream()
-                            .map(written::get)
-                            .toList(),
-                    results);
+        if (documents.expressions().binding().has(Meaning.STRICT_TYPES)) {
+            List<Expression> ofResults = resultPlaces(function, written.size()).stream()
+                    .map(written::get)
+                    .toList();
+            requireLabels(ofResults, results);
+            documents.expressions().strict().requireCommon(ofResults, results);
         }
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
@@ -176,11 +178,20 @@ public final class CommonType {
         }
         List<Scalar> converted = new ArrayList<>(operands);
         places.forEach(place -> converted.set(place, converted(operands.get(place), type)));
-        return new Scalar.Call(
+        Scalar.Call call = new Scalar.Call(
                 isExtreme && TimeComparison.hasOwnOrder(type)
                         ? new TimeExtreme(function.symbol().equals("GREATEST"), type)
                         : function,
                 converted);
+        return documents.expressions().numbers().chosen(call, places);
+    }
+
+    /** Gives the quoted literals of an array the type of its other elements. */
+    List<Scalar> elements(List<Scalar> values) {
+        SqlType type = stated(values, types);
+        return type == null
+                ? values
+                : values.stream().map(value -> converted(value, type)).toList();
     }
 
     /** Reads text as JSON. Beside a member of a JSON value, only a literal map or list is read so. */
@@ -211,7 +222,12 @@ public final class CommonType {
     /** Converts a value to the type of the values beside it. Text that does not fit stays text. */
     public Scalar converted(Scalar value, SqlType type) {
         String text = quotedText(value);
-        if (text != null) {
+        if (text != null
+                && type.isTemporal()
+                && type != SqlType.TIMESTAMP
+                && documents.expressions().binding().has(Meaning.POSTGRESQL_TIMES)) {
+            return Conversions.castOf(DialectBinder.read(TypedInput.TEXT, value, type), type);
+        } else if (text != null) {
             return literal(text, type).orElse(value);
         } else if (value instanceof Scalar.Argument && type.stored() == AttributeType.N) {
             return Coercion.NUMBER.of(value);

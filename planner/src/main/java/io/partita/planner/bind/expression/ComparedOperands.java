@@ -1,16 +1,19 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.UntypedText;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
@@ -54,8 +57,11 @@ public final class ComparedOperands {
             ColumnDescription column = query.columns().get(values.size());
             TypedText own = expressions.typedText(operand);
             TypedText other = expressions.typedText(column.table(), column.attribute());
-            values.add(own == null && other != null ? new Scalar.Call(other, List.of(operand)) : operand);
-            columns.add(own == null || own == other ? null : value -> new Scalar.Call(own, List.of(value)));
+            values.add(own == null && other != null ? expressions.dialect().spelt(other, operand) : operand);
+            columns.add(
+                    own == null || own == other
+                            ? null
+                            : value -> expressions.dialect().spelt(own, value));
         }
         return expressions
                 .comparison()
@@ -78,6 +84,7 @@ public final class ComparedOperands {
         if (enumType != null && bound.stream().noneMatch(each -> types.of(each) == SqlType.LIST)) {
             return types.enums().compared(enumType, written, bound, expressions.binding());
         }
+        expressions.strict().requireRelated(written, bound, QueryErrorCode.UNKNOWN_FUNCTION);
         boolean hasText = bound.stream()
                 .anyMatch(each ->
                         !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));
@@ -116,15 +123,18 @@ public final class ComparedOperands {
         others.forEach(side -> compared.add(spelt(coerced(side, beside, hasFlags), side, first)));
         return bound.stream().anyMatch(expressions::ignoresCase)
                 ? compared.stream().map(FoldedCase::of).toList()
-                : compared;
+                : expressions.numbers().compared(written, compared);
     }
 
     private List<Scalar> times(List<Side> sides) {
-        boolean areLocal = sides.stream()
+        SqlType type = sides.stream()
                 .map(Side::type)
                 .filter(TimeComparison::hasOwnOrder)
-                .allMatch(expressions.dialect()::ignoresOffset);
-        List<Side> read = areLocal ? sides.stream().map(this::withoutOffset).toList() : sides;
+                .reduce(CommonType::of)
+                .orElseThrow();
+        List<Side> read = sides.stream()
+                .map(side -> side.scalar().isConstant() ? input(side, type) : side)
+                .toList();
         return expressions
                 .comparison()
                 .operands(
@@ -132,13 +142,16 @@ public final class ComparedOperands {
                         read.stream().map(Side::scalar).toList());
     }
 
-    private Side withoutOffset(Side side) {
-        return side.written() instanceof StringLiteral text
-                ? new Side(
-                        new StringLiteral(SpelledTimes.withoutOffset(text.value()), text.position()),
-                        expressions.dialect().local(text, side.scalar(), SqlType.LOCAL_TIMESTAMP),
-                        side.type())
-                : side;
+    /** Reads a constant as the dialect does. The check of a literal sees the text after that. */
+    private Side input(Side side, SqlType type) {
+        Expression written = side.written() instanceof StringLiteral text
+                        && expressions.binding().has(Meaning.POSTGRESQL_TIMES)
+                        && type.isTemporal()
+                        && expressions.dialect().input(text, new Scalar.Constant(AttributeValue.of(text.value())), type)
+                                instanceof Scalar.Constant read
+                ? new StringLiteral(Conversions.name(read), text.position())
+                : side.written();
+        return new Side(written, expressions.dialect().input(side.written(), side.scalar(), type), side.type());
     }
 
     /** Gives a value the spelling of the column beside it. A key stays as it is, so that a join can look it up.  */
@@ -149,7 +162,7 @@ public final class ComparedOperands {
                         || text == expressions.typedText(side.scalar())
                         || expressions.keyType(side.scalar()) != null
                 ? value
-                : new Scalar.Call(text, List.of(value));
+                : expressions.dialect().spelt(text, side.written(), value);
     }
 
     private Side side(Expression written, Scalar scalar) {

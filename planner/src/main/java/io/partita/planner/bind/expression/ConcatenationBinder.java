@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Conversions;
@@ -38,7 +39,9 @@ final class ConcatenationBinder {
         Side right = side(written.right());
         List<SqlType> types = List.of(left.type(), right.type());
         if (types.contains(SqlType.LIST) && !types.contains(SqlType.JSON)) {
-            return DocumentConcatenation.LIST.of(list(left, right), list(right, left));
+            return expressions
+                    .dialect()
+                    .array(DialectOperand.JOINED, DocumentConcatenation.LIST.of(list(left, right), list(right, left)));
         } else if ((types.contains(SqlType.JSON) || types.contains(SqlType.MAP))
                 && !left.isPlainText()
                 && !right.isPlainText()) {

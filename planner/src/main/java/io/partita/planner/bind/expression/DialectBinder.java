@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -9,6 +10,8 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
@@ -16,21 +19,20 @@ import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.ScalarFunctions;
-import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TypedText;
+import io.partita.planner.model.function.FunctionLibrary;
+import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
-import io.partita.planner.model.type.DeclaredType;
-import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,13 +41,21 @@ import org.jspecify.annotations.Nullable;
 /** The parts of expressions whose meaning depends on the dialect. */
 public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
-    private static final Scalar SMALLINT = new Scalar.Constant(AttributeValue.of(IntegerRange.SMALLINT.name()));
+    private static final Set<String> SEE_PADDING = Set.of(
+            "CONCAT",
+            "CONCAT_WS",
+            "FORMAT",
+            "OCTET_LENGTH",
+            "REGEXP_LIKE",
+            "TO_JSONB",
+            "JSONB_BUILD_OBJECT",
+            "JSONB_BUILD_ARRAY");
     private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
 
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
     Scalar literal(Expression written, AttributeValue value) {
         Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
-        boolean losesForm = binding.has(Meaning.WHOLE_DIVISION)
+        boolean losesForm = binding.has(Meaning.TYPED_NUMBERS)
                 && unsigned instanceof Expression.NumberLiteral number
                 && value instanceof AttributeValue.NumberValue stored
                 && (number.value().scale() != Math.max(0, stored.value().scale())
@@ -66,59 +76,134 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 && DECIMAL.matcher(binding.text()).region(number.offset(), end).matches();
     }
 
-    /** A parameter is a whole number unless the program has bound it as a decimal or floating-point one. */
-    Scalar quotient(Scalar dividend, Scalar divisor) {
-        ScalarForms forms = new ScalarTypes(scope).forms();
-        boolean isWhole = binding.has(Meaning.WHOLE_DIVISION)
-                && Stream.of(dividend, divisor)
-                        .allMatch(operand ->
-                                forms.of(operand, binding.parameters()::form).isWhole());
-        return new Scalar.Call(
-                isWhole ? DialectFunction.WHOLE_QUOTIENT : ScalarFunctions.DIVIDE, List.of(dividend, divisor));
-    }
-
-    /** Lets a sum or product of two whole numbers fail beyond the range of its type. */
-    Scalar inRange(Scalar result, Scalar left, Scalar right) {
-        ValueForm form = binding.has(Meaning.INTEGER_OVERFLOW)
-                ? new ScalarTypes(scope).forms().of(result)
-                : ValueForm.NONE;
-        if (!form.isWhole()) {
-            return result;
-        }
-        Scalar range = isSmallint(left) && isSmallint(right) ? SMALLINT : DocumentOperands.name(form.type());
-        return new Scalar.Call(DialectFunction.IN_RANGE, List.of(result, range));
-    }
-
-    /** Whether it is a SMALLINT column, a cast to that type, or a sum or product of these. */
-    private boolean isSmallint(Scalar value) {
-        if (value instanceof Scalar.Call call) {
-            return (call.function() == ScalarFunctions.CAST || call.function() == DialectFunction.IN_RANGE)
-                    && call.operands().get(call.operands().size() - 1).equals(SMALLINT);
-        }
-        String declared = new ExpressionBinder(binding, scope).declaredType(value);
-        return declared != null && IntegerRange.of(DeclaredType.of(declared).name()) == IntegerRange.SMALLINT;
-    }
-
-    /** Whether a literal that is read as this type loses its offset. */
-    boolean ignoresOffset(SqlType type) {
-        return binding.has(Meaning.LOCAL_LITERALS)
-                && (type == SqlType.DATE || type == SqlType.TIME || type == SqlType.LOCAL_TIMESTAMP);
-    }
-
-    /** Drops the offset of a literal that is read as a date or a local time. Other values stay unchanged. */
-    public Scalar local(Expression written, Scalar value, SqlType type) {
-        if (!(written instanceof Expression.StringLiteral text) || !ignoresOffset(type)) {
+    /** Prepares a value that is cast to a type, or is compared with or assigned to one. */
+    public Scalar input(Expression written, Scalar value, SqlType type) {
+        SqlType own = new ScalarTypes(scope).of(value);
+        if (!binding.has(type.stored() == AttributeType.N ? Meaning.STRICT_TYPES : Meaning.POSTGRESQL_TIMES)
+                || !TypedInput.concerns(type)) {
             return value;
+        } else if (written instanceof Expression.StringLiteral || own == SqlType.STRING) {
+            return read(TypedInput.TEXT, value, type);
         }
-        // Another statement may share the plan, and have an offset where this one has none.
-        return value instanceof Scalar.Argument
-                ? new Scalar.Call(DialectFunction.WITHOUT_OFFSET, List.of(value))
-                : new Scalar.Constant(AttributeValue.of(SpelledTimes.withoutOffset(text.value())));
+        return written instanceof Expression.Parameter
+                        || (type == SqlType.TIMESTAMPTZ && own == SqlType.LOCAL_TIMESTAMP)
+                ? read(TypedInput.VALUE, value, type)
+                : value;
+    }
+
+    /** The call that prepares a value for a type. */
+    public static Scalar read(TypedInput input, Scalar value, SqlType type) {
+        return folded(new Scalar.Call(input, List.of(value, DocumentOperands.name(type))));
+    }
+
+    /** Converts a literal at once, so that it remains one. A conversion that fails or needs the time zone is left to the execution. */
+    static Scalar folded(Scalar conversion) {
+        List<Scalar> operands = ((Scalar.Call) conversion).operands();
+        try {
+            return operands.get(0) instanceof Scalar.Constant literal
+                            && operands.stream().allMatch(Scalar.Constant.class::isInstance)
+                    ? new Scalar.Constant(
+                            conversion.evaluate(Row.EMPTY, Arguments.NONE), literal.type(), literal.form())
+                    : conversion;
+        } catch (QueryException deferred) {
+            return conversion;
+        }
+    }
+
+    /** Bounds and rounds an interval. Other values stay unchanged. */
+    Scalar interval(Scalar value) {
+        return binding.has(Meaning.POSTGRESQL_TIMES) && new ScalarTypes(scope).of(value) == SqlType.INTERVAL
+                ? read(value instanceof Scalar.Constant ? TypedInput.TEXT : TypedInput.VALUE, value, SqlType.INTERVAL)
+                : value;
+    }
+
+    /** Gives a compared text the spelling of a type, and checks a literal for a UUID. */
+    Scalar spelt(TypedText type, Expression written, Scalar value) {
+        if (type == TypedText.UUID
+                && written instanceof Expression.StringLiteral
+                && binding.has(Meaning.STRICT_TYPES)) {
+            // Statements that share the plan have other literals, so the execution checks them too.
+            Scalar checked = uuid(written, value);
+            return new Scalar.Call(
+                    type,
+                    List.of(
+                            value instanceof Scalar.Argument
+                                    ? new Scalar.Call(DialectFunction.CHECKED_UUID, List.of(value))
+                                    : checked));
+        }
+        return spelt(type, value);
+    }
+
+    Scalar spelt(TypedText type, Scalar value) {
+        return new Scalar.Call(type, List.of(type == TypedText.CHAR ? blank(value) : value));
+    }
+
+    /** Prepares a text for its conversion to CHAR(n). */
+    Scalar blank(Scalar value) {
+        return binding.has(Meaning.POSTGRESQL_TEXT) ? read(TypedInput.TEXT, value, SqlType.STRING) : value;
+    }
+
+    /** The length of a CHAR(n), or 0. */
+    private int padding(Scalar value) {
+        ValueForm form = binding.has(Meaning.POSTGRESQL_TEXT)
+                ? new ScalarTypes(scope).forms().of(value)
+                : ValueForm.NONE;
+        return form.type() == SqlType.STRING && form.element() == null ? form.size() : 0;
+    }
+
+    /** A pattern sees the blanks of a CHAR(n). A plain prefix does not depend on them, and a key can serve it. */
+    Scalar matched(Scalar value, Scalar pattern) {
+        boolean isPrefix = pattern instanceof Scalar.Constant constant
+                && constant.value() instanceof AttributeValue.StringValue text
+                && text.value().matches("[^_ ]*%");
+        return isPrefix ? value : padded(value);
+    }
+
+    Scalar padded(Scalar value) {
+        int length = padding(value);
+        return length == 0
+                ? value
+                : new Scalar.Call(
+                        FunctionLibrary.get("RPAD").operator(),
+                        List.of(value, new Scalar.Constant(AttributeValue.of(length))));
+    }
+
+    /** Prepares the argument of a function. */
+    Scalar argument(Signature function, int place, Scalar value) {
+        SqlType type = new ScalarTypes(scope).of(value);
+        String name = function.name();
+        if (binding.has(Meaning.POSTGRESQL_PATTERNS)
+                && place == 1
+                && (name.startsWith("REGEXP_") || (name.equals("SUBSTRING") && type == SqlType.STRING))) {
+            return DialectOperand.REGULAR_EXPRESSION.of(value);
+        } else if (binding.has(Meaning.POSTGRESQL_TIMES)
+                && function.parameter(place).name().equals("zone")
+                && type != SqlType.INTERVAL) {
+            return folded(DialectOperand.ZONE.of(value));
+        } else if (SEE_PADDING.contains(name)) {
+            return padded(value);
+        }
+        return !function.parameter(place).isGeneric() && padding(value) > 0 ? DialectOperand.UNPADDED.of(value) : value;
+    }
+
+    /** Prepares the pattern of a LIKE that has an escape. */
+    Scalar pattern(Scalar pattern, Scalar escape) {
+        return binding.has(Meaning.POSTGRESQL_PATTERNS)
+                ? folded(DialectOperand.LIKE_PATTERN.of(pattern, escape))
+                : pattern;
+    }
+
+    /** Keeps the dimensions of a computed array, unless its elements may be lists themselves. */
+    Scalar array(DialectOperand rule, Scalar array) {
+        SqlType element = binding.has(Meaning.TYPED_ARRAYS)
+                ? new ScalarTypes(scope).forms().of(array).element()
+                : null;
+        return element == null || element == SqlType.ANY || element == SqlType.JSON ? array : folded(rule.of(array));
     }
 
     /** Prepares a scalar for its conversion to a UUID. */
     Scalar uuid(Expression written, Scalar value) {
-        if (!binding.has(Meaning.CHECKED_TEXT)) {
+        if (!binding.has(Meaning.STRICT_TYPES)) {
             return value;
         }
         try {
@@ -154,7 +239,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         boolean isPlain = pattern instanceof Scalar.Constant constant
                 && constant.value() instanceof AttributeValue.StringValue text
                 && !text.value().contains("\\");
-        return binding.has(Meaning.LIKE_BACKSLASH) && !isPlain
+        return binding.has(Meaning.POSTGRESQL_PATTERNS) && !isPlain
                 ? Optional.of(new Scalar.Constant(AttributeValue.of("\\")))
                 : Optional.empty();
     }
@@ -168,11 +253,15 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
             return value;
         }
-        ColumnDescription column = new ScalarTypes(scope).describe("", value);
+        ColumnDescription column = new ScalarTypes(scope).describe("", value).inItsForm();
         SqlType type = column.type();
-        int scale = column.form().type() == SqlType.NUMBER ? column.form().size() : 0;
+        int scale = column.form().type() == SqlType.DOUBLE
+                ? column.form().size()
+                : column.form().scale();
         SqlType element = column.form().element();
-        if (type == SqlType.JSON) {
+        if (padding(value) > 0) {
+            return DialectOperand.UNPADDED.of(value);
+        } else if (type == SqlType.JSON) {
             return text(JsonCoercion.TEXT.of(value), AttributeValue.of(type.name()), AttributeValue.of(0));
         } else if (element != null) {
             return text(

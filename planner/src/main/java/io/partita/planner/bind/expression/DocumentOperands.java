@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
@@ -109,7 +110,16 @@ public record DocumentOperands(ExpressionBinder expressions) {
         }
         // A malformed literal is refused here, where its position is known.
         elements(written);
-        List<Scalar> operands = new ArrayList<>(List.of(bound, name(type)));
+        boolean readsTexts = hasTypedArrays()
+                && TypedInput.concerns(type)
+                && (expressions.types().of(bound) == SqlType.STRING || elementType(bound) == SqlType.STRING);
+        Scalar array = readsTexts
+                ? DialectBinder.read(
+                        TypedInput.TEXT,
+                        ArrayOperator.READ.of(bound, name(SqlType.STRING)),
+                        type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type)
+                : bound;
+        List<Scalar> operands = new ArrayList<>(List.of(array, name(type)));
         operands.addAll(TypeBoundsBinder.bounds(element, type));
         return new Scalar.Call(hasTypedArrays() ? ArrayOperator.CAST : ArrayOperator.READ, operands);
     }

@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.LongSum;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.context.Binding;
@@ -21,6 +22,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.DrawnOnce;
 import io.partita.planner.model.expression.FoldedCase;
+import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.TextReadings;
@@ -91,6 +93,7 @@ public final class ExpressionBinder {
 
     /** The literal as what it means beside a value, which is bound already. */
     Expression quoted(Expression written, Scalar beside) {
+        strict().requireFit(written, beside);
         return QuotedValues.read(written, types.of(beside));
     }
 
@@ -100,6 +103,14 @@ public final class ExpressionBinder {
 
     public DialectBinder dialect() {
         return new DialectBinder(binding, scope);
+    }
+
+    public TypedNumbers numbers() {
+        return new TypedNumbers(this);
+    }
+
+    public StrictTypes strict() {
+        return new StrictTypes(this);
     }
 
     public DocumentOperands documents() {
@@ -191,6 +202,11 @@ public final class ExpressionBinder {
             return binding.parameters().bind(parameter, false);
         } else if (expression instanceof Expression.MissingLiteral) {
             return new Scalar.Missing();
+        } else if (expression instanceof Expression.FunctionCall call && LongSum.is(call)) {
+            return longSum(call.arguments());
+        } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
+            return new RowText(this, scope)
+                    .of(call.arguments().get(0), bind(call.arguments().get(0)));
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = dialect().switched(call);
             return switched == null
@@ -224,6 +240,10 @@ public final class ExpressionBinder {
         try {
             return column(path);
         } catch (QueryException unknown) {
+            Expression row = binding.has(Meaning.DECLARED_NAMES) ? new CallSpellings(binding, scope).orRow(path) : path;
+            if (row != path) {
+                return bind(row);
+            }
             Identifier name =
                     binding.has(Meaning.POSTGRESQL_NAMES) && path.root().text().equalsIgnoreCase("USER")
                             ? new Identifier("CURRENT_USER", false, path.position())
@@ -282,7 +302,7 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.Signed signed) {
             return signed.negative() ? negated(signed.operand()) : bind(signed.operand());
         } else if (expression instanceof Expression.IntervalLiteral interval) {
-            return IntervalBinder.constant(IntervalBinder.value(interval));
+            return dialect().interval(IntervalBinder.constant(IntervalBinder.value(interval)));
         } else if (expression instanceof Case conditional) {
             return conditional(conditional);
         } else if (expression instanceof Expression.Cast cast) {
@@ -292,7 +312,7 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.TemporalLiteral temporal) {
             return literals.temporal(temporal);
         } else if (expression instanceof Expression.CurrentTime now) {
-            return times.now(now);
+            return binding.has(Meaning.POSTGRESQL_TIMES) ? TimeBinder.rounded(now) : times.now(now);
         } else if (expression instanceof Expression.Extract extract) {
             return times.extract(extract);
         } else if (expression instanceof Expression.StepInto step) {
@@ -318,10 +338,31 @@ public final class ExpressionBinder {
         Scalar operand = bind(written);
         return types.of(operand) == SqlType.INTERVAL
                 ? IntervalBinder.negated(operand)
-                : ScalarFunctions.NEGATE.of(number(written, operand));
+                : numbers().typed(ScalarFunctions.NEGATE.of(number(written, operand)));
     }
 
     private Scalar arithmetic(Arithmetic arithmetic) {
+        return arithmetic.operator() == Expression.ArithmeticOperator.CONCATENATE
+                ? new ConcatenationBinder(this).bind(arithmetic)
+                : arithmetic(arithmetic, bind(arithmetic.left()), bind(arithmetic.right()));
+    }
+
+    /** Binds each step of a long sum as if the sum so far were its left operand. */
+    private Scalar longSum(List<Expression> terms) {
+        List<Scalar> steps = new ArrayList<>(List.of(bind(terms.get(0))));
+        for (int place = 1; place < terms.size(); place++) {
+            Arithmetic step = LongSum.step(terms, place);
+            steps.add(arithmetic(step, new Scalar.Call(sumOf(steps, false), List.of()), bind(step.right())));
+        }
+        return new Scalar.Call(sumOf(steps, true), steps);
+    }
+
+    private RunningSum sumOf(List<Scalar> steps, boolean isComplete) {
+        Scalar last = steps.get(steps.size() - 1);
+        return new RunningSum(types.of(last), types.forms().of(last), isComplete);
+    }
+
+    private Scalar arithmetic(Arithmetic arithmetic, Scalar left, Scalar right) {
         ScalarFunctions function = switch (arithmetic.operator()) {
             case PLUS -> ScalarFunctions.PLUS;
             case MINUS -> ScalarFunctions.MINUS;
@@ -330,25 +371,19 @@ public final class ExpressionBinder {
             case REMAINDER -> ScalarFunctions.REMAINDER;
             case CONCATENATE -> ScalarFunctions.CONCATENATE;
         };
-        if (function == ScalarFunctions.CONCATENATE) {
-            return new ConcatenationBinder(this).bind(arithmetic);
-        }
-        Scalar left = bind(arithmetic.left());
-        Scalar right = bind(arithmetic.right());
+
         if (function == ScalarFunctions.MINUS && deletesKey(left, arithmetic.right(), right)) {
             return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
         }
         Scalar temporal = temporal(arithmetic, left, right);
         if (temporal != null) {
-            return temporal;
+            return dialect().interval(temporal);
         }
+        strict().requireFit(arithmetic.left(), right);
+        strict().requireFit(arithmetic.right(), left);
         Scalar first = operand(arithmetic, arithmetic.left(), left);
         Scalar second = operand(arithmetic, arithmetic.right(), right);
-        return switch (function) {
-            case DIVIDE -> dialect().quotient(first, second);
-            case REMAINDER -> function.of(first, second);
-            default -> dialect().inRange(function.of(first, second), left, right);
-        };
+        return numbers().typed(function.of(first, second));
     }
 
     /** In the dialect {@code sql}, a number is subtracted from JSON, and is no place in an array. */
@@ -365,11 +400,19 @@ public final class ExpressionBinder {
 
     /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */
     private @Nullable Scalar temporal(Arithmetic arithmetic, Scalar left, Scalar right) {
-        Scalar result = times.interval(arithmetic, left, right);
+        // The steps of a literal would keep the nanoseconds that the dialect has rounded away.
+        Scalar result = isRounded(arithmetic.left(), left) || isRounded(arithmetic.right(), right)
+                ? null
+                : times.interval(arithmetic, left, right);
         if (result == null) {
             result = intervals.arithmetic(arithmetic, left, right);
         }
         return result == null ? times.sum(arithmetic, left, right) : dialect().widened(result, SqlType.TIMESTAMP);
+    }
+
+    private static boolean isRounded(Expression written, Scalar bound) {
+        return written instanceof Expression.IntervalLiteral interval
+                && !bound.equals(IntervalBinder.constant(IntervalBinder.value(interval)));
     }
 
     private Scalar operand(Arithmetic arithmetic, Expression written, Scalar bound) {
@@ -466,7 +509,7 @@ public final class ExpressionBinder {
             throw BindingRefusals.invalid(
                     "INTERVAL takes no precision; leave it out", cast.type().position());
         } else if (type == SqlType.INTERVAL && !cast.lenient() && cast.operand() instanceof StringLiteral text) {
-            return IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position()));
+            return dialect().interval(IntervalBinder.constant(IntervalBinder.parse(text.value(), text.position())));
         }
         Scalar bound = castOperand(cast, type);
         Scalar operand = types.asTextOfJson(type == SqlType.STRING ? dialect().text(bound) : bound, type);
@@ -476,6 +519,8 @@ public final class ExpressionBinder {
         } else if (cast.type().element().isPresent() && !cast.lenient()) {
             operand = documents()
                     .cast(cast.operand(), operand, cast.type().element().get());
+        } else if (typedText(cast.type().name()) == TypedText.CHAR) {
+            operand = dialect().blank(operand);
         }
         List<Scalar> operands = new ArrayList<>();
         boolean dropsZone = type == SqlType.TIMESTAMP && types.of(operand) == SqlType.TIMESTAMPTZ;
@@ -489,13 +534,25 @@ public final class ExpressionBinder {
     }
 
     private Scalar castOperand(Expression.Cast cast, SqlType type) {
-        Scalar bound = bind(cast.operand());
-        boolean becomesUuid = !cast.lenient()
-                && typedText(cast.type().name()) == TypedText.UUID
-                && typedText(bound) != TypedText.UUID;
+        Scalar bound = cast.type().element().isPresent()
+                        && cast.operand() instanceof Expression.ListLiteral list
+                        && binding.has(Meaning.TYPED_ARRAYS)
+                ? literals.array(list, bindAll(list.elements()))
+                : bind(cast.operand());
+        if (cast.lenient()) {
+            return bound;
+        } else if (type == SqlType.STRING) {
+            bound = new RowText(this, scope).of(cast.operand(), bound);
+        }
+        strict().requireCast(cast, bound, type);
+        boolean becomesUuid = typedText(cast.type().name()) == TypedText.UUID && typedText(bound) != TypedText.UUID;
         return becomesUuid
                 ? dialect().uuid(cast.operand(), bound)
-                : dialect().local(cast.operand(), bound, type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type);
+                : dialect()
+                        .input(
+                                cast.operand(),
+                                numbers().converted(bound, type),
+                                type == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type);
     }
 
     /** Records that the statement tests whether a bound path exists. Its first name may be that of a table. */
@@ -540,6 +597,20 @@ public final class ExpressionBinder {
         return isCast || "BYTEA".equals(declaredType(binary)) ? TypedText.BYTEA : TypedText.BYTES;
     }
 
+    /** Whether a value is an interval that equals others of its length, and still keeps its own months, days and hours. */
+    public boolean equalsByLength(Scalar value) {
+        return binding.has(Meaning.POSTGRESQL_TIMES) && types.of(value) == SqlType.INTERVAL && !value.isConstant();
+    }
+
+    /** What a value is grouped by. */
+    public Scalar groupKey(Scalar value) {
+        return equalsByLength(value) ? TimeComparison.sortKey(value, SqlType.INTERVAL) : comparison.formed(value);
+    }
+
+    public List<Scalar> groupKeys(List<Scalar> values) {
+        return values.stream().map(this::groupKey).toList();
+    }
+
     /** Whether a scalar is a column whose text is compared and ordered without case. */
     public boolean ignoresCase(Scalar scalar) {
         String declared = declaredType(scalar);
@@ -556,7 +627,8 @@ public final class ExpressionBinder {
         return own == null ? declaredType(scope.table(scalar), scope.attribute(scalar)) : own;
     }
 
-    private @Nullable String declaredType(@Nullable String table, @Nullable String attribute) {
+    @Nullable
+    String declaredType(@Nullable String table, @Nullable String attribute) {
         if (table == null || attribute == null) {
             return null;
         }

@@ -2,6 +2,7 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.error.EditDistance;
 import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
@@ -11,10 +12,13 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.SideEffect;
 import io.partita.planner.model.catalog.AdvisoryFunction;
 import io.partita.planner.model.catalog.SequenceFunction;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AttributeTypes;
 import io.partita.planner.model.expression.ClockReading;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.UntypedText;
@@ -63,7 +67,8 @@ public final class FunctionBinder {
         }
         NamedFunction named = FunctionLibrary.find(TimeBinder.function(call));
         if (call.over().isPresent() || AggregateNames.find(name) != null || GeneratedSeries.makesRows(name)) {
-            return expressions.aggregate(call);
+            expressions.strict().requireTyped(call);
+            return expressions.numbers().aggregate(call);
         }
         CatalogFunction ofCatalog = named == null ? CatalogFunction.find(name, binding.catalog()) : null;
         if (named == null && ofCatalog == null) {
@@ -229,17 +234,49 @@ public final class FunctionBinder {
     }
 
     private Scalar map(FunctionCall call) {
-        if (call.arguments().size() % 2 == 1) {
+        List<Scalar> operands = expressions.bindAll(call.arguments());
+        if (binding.has(Meaning.DOCUMENT_FUNCTIONS)
+                && !operands.isEmpty()
+                && operands.size() <= 2
+                && (expressions.types().of(operands.get(0)) == SqlType.LIST
+                        || DocumentOperands.elements(call.arguments().get(0)) != null)) {
+            return call("JSONB_OBJECT", call.arguments(), operands);
+        } else if (call.arguments().size() % 2 == 1) {
             throw BindingRefusals.invalid("the last name has no value", call.position());
         }
-        return new Scalar.Call(ScalarFunctions.MAP, expressions.bindAll(call.arguments()));
+        return new Scalar.Call(ScalarFunctions.MAP, operands);
     }
 
     private Scalar bind(FunctionCall call, LibraryFunction function) {
         if (function.symbol().equals("DATE_PART")) {
-            return datePart(call.arguments().get(0), call.arguments().get(1));
+            return expressions
+                    .numbers()
+                    .asDouble(datePart(call.arguments().get(0), call.arguments().get(1)));
+        } else if (function.symbol().startsWith("TO_TIMESTAMP")
+                && call.arguments().size() == 1
+                && binding.has(Meaning.POSTGRESQL_TIMES)) {
+            return instant(function, call.arguments().get(0));
         }
         return call(function, TimeBinder.arguments(call));
+    }
+
+    /** Binds {@code TIMESTAMPTZ '..'}, whose offset counts, and TO_TIMESTAMP of a number, which is always one of seconds. */
+    private Scalar instant(LibraryFunction function, Expression argument) {
+        Expression written = argument instanceof Expression.TemporalLiteral time
+                ? new StringLiteral(time.text(), time.position())
+                : argument;
+        Scalar value = expressions.bind(written);
+        if (expressions.types().of(value).stored() == AttributeType.N) {
+            return ScalarFunctions.CAST.of(
+                    call("FROM_UNIXTIME", List.of(written), List.of(value)),
+                    DocumentOperands.name(SqlType.TIMESTAMPTZ),
+                    new Scalar.Constant(AttributeValue.of(TypedInput.DIGITS)));
+        } else if (written instanceof StringLiteral text) {
+            StrictTypes.requireFit(AttributeValue.of(text.value()), SqlType.TIMESTAMPTZ, text.position());
+            return Conversions.castOf(
+                    expressions.dialect().input(text, value, SqlType.TIMESTAMPTZ), SqlType.TIMESTAMPTZ);
+        }
+        return call(function, List.of(written), List.of(value));
     }
 
     /** Binds EXTRACT and DATE_PART, of a date, a time or an interval. */
@@ -295,7 +332,11 @@ public final class FunctionBinder {
         }
         List<Scalar> operands = new ArrayList<>(arguments.size());
         for (int i = 0; i < arguments.size(); i++) {
-            operands.add(argument(function.signature(), i, arguments.get(i), bound.get(i)));
+            operands.add(argument(
+                    function.signature(),
+                    i,
+                    arguments.get(i),
+                    expressions.dialect().argument(function.signature(), i, bound.get(i))));
         }
         if (operands.isEmpty() && isOfNow(function.signature())) {
             operands.add(new Scalar.Now(SqlType.TIMESTAMP));
@@ -303,10 +344,12 @@ public final class FunctionBinder {
         Scalar call = expressions.common().call(function, arguments, operands);
         if (function.symbol().equals("DATE_TRUNC")) {
             return expressions.dialect().widened(call, SqlType.TIMESTAMPTZ);
+        } else if (function.symbol().equals("ARRAY_CAT")) {
+            return expressions.dialect().array(DialectOperand.JOINED, call);
         }
         return function.signature().result().equals("JSON")
                 ? expressions.documents().result(call)
-                : call;
+                : expressions.numbers().typed(call);
     }
 
     /** The list of the rows that a function makes. */

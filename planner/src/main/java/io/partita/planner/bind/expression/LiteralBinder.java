@@ -1,6 +1,7 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.ListLiteral;
 import io.partita.parser.syntax.Expression.MapEntry;
@@ -8,7 +9,10 @@ import io.partita.parser.syntax.Expression.MapLiteral;
 import io.partita.parser.syntax.Expression.SetLiteral;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -46,9 +50,14 @@ final class LiteralBinder {
         if (SpelledTimes.readsClock(literal.text())) {
             return Conversions.castOf(new Scalar.Constant(AttributeValue.of(literal.text())), type);
         }
-        String text =
-                expressions.dialect().ignoresOffset(type) ? SpelledTimes.withoutOffset(literal.text()) : literal.text();
         try {
+            String text = expressions.binding().has(Meaning.POSTGRESQL_TIMES)
+                    ? ((StringValue) TypedInput.TEXT.read(
+                                    AttributeValue.of(literal.text()),
+                                    type.isTimestamp() ? SqlType.LOCAL_TIMESTAMP : type,
+                                    Arguments.NONE))
+                            .value()
+                    : literal.text();
             return new Scalar.Constant(AttributeValue.of(StoredTimeText.convert(SpelledTimes.inIso(text), type)), type);
         } catch (QueryException refused) {
             throw BindingRefusals.at(refused, literal.position());
@@ -66,7 +75,9 @@ final class LiteralBinder {
 
     Scalar list(ListLiteral literal) {
         if (expressions.binding().has(Meaning.TYPED_ARRAYS)) {
-            return array(literal);
+            List<Scalar> elements = expressions.bindAll(literal.elements());
+            expressions.strict().requireCommon(literal.elements(), elements);
+            return array(literal, expressions.common().elements(elements));
         }
         List<Scalar> operands = new ArrayList<>(literal.elements().size());
         for (Expression element : literal.elements()) {
@@ -76,12 +87,15 @@ final class LiteralBinder {
     }
 
     /** The literals of an array tell the type of its elements, so they stay in the plan. */
-    private Scalar array(ListLiteral literal) {
-        Scalar.Call call = new Scalar.Call(ScalarFunctions.LIST, expressions.bindAll(literal.elements()));
-        return folded(call, literal.position()) instanceof Scalar.Constant constant
+    Scalar array(ListLiteral literal, List<Scalar> elements) {
+        Scalar.Call call = new Scalar.Call(ScalarFunctions.LIST, elements);
+        Scalar array = folded(call, literal.position()) instanceof Scalar.Constant constant
                 ? new Scalar.Constant(
                         constant.value(), null, expressions.types().forms().of(call))
                 : call;
+        return elements.stream().anyMatch(element -> expressions.types().of(element) == SqlType.LIST)
+                ? expressions.dialect().array(DialectOperand.RECTANGULAR, array)
+                : array;
     }
 
     /** Sets are checked for duplicates, so their literals stay in the plan, where that is done once. */

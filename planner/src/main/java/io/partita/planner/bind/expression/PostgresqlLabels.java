@@ -51,7 +51,11 @@ public final class PostgresqlLabels {
         } else if (expression instanceof Expression.FunctionCall call) {
             return function(call);
         } else if (expression instanceof Expression.Cast cast) {
-            return name(cast.operand());
+            // The parser makes a cast of LOCALTIMESTAMP.
+            return cast.operand() instanceof Expression.CurrentTime now
+                            && now.position().equals(cast.position())
+                    ? Optional.of("localtimestamp")
+                    : name(cast.operand());
         } else if (expression instanceof Expression.Case choice) {
             return choice.otherwise().flatMap(PostgresqlLabels::name);
         } else if (expression instanceof Expression.ScalarSubquery subquery

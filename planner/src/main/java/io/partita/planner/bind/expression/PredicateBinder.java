@@ -293,7 +293,11 @@ final class PredicateBinder {
         like.escape()
                 .map(expressions::bind)
                 .or(() -> expressions.dialect().escape(operands.get(1)))
-                .ifPresent(operands::add);
+                .ifPresent(escape -> {
+                    operands.set(1, expressions.dialect().pattern(operands.get(1), escape));
+                    operands.add(escape);
+                });
+        operands.set(0, expressions.dialect().matched(operands.get(0), operands.get(1)));
         return new Scalar.Call(
                 like.ignoringCase() || expressions.ignoresCase(operands.get(0))
                         ? ScalarFunctions.ILIKE

@@ -1,6 +1,11 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.dialect.DecimalOperator;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.FloatConversion;
+import io.partita.planner.model.dialect.FloatOperator;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
@@ -10,6 +15,7 @@ import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.DomainCheck;
 import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.RankingFunction;
+import io.partita.planner.model.expression.RunningSum;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -43,6 +49,13 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             RankingFunction.LAST_VALUE,
             RankingFunction.NTH_VALUE);
 
+    private static final Set<WindowFunction> MEANS = Set.of(
+            AggregateFunction.AVG,
+            AggregateFunction.VAR_POP,
+            AggregateFunction.VAR_SAMP,
+            AggregateFunction.STDDEV_POP,
+            AggregateFunction.STDDEV_SAMP);
+
     public ValueForm of(Scalar scalar) {
         return of(scalar, slot -> ValueForm.NONE);
     }
@@ -65,10 +78,19 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
 
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
         if (function == DialectFunction.WHOLE_QUOTIENT) {
-            return operand.apply(0).equals(ValueForm.INTEGER)
-                            && !operand.apply(1).equals(ValueForm.BIGINT)
-                    ? ValueForm.INTEGER
+            ValueForm dividend = operand.apply(0);
+            ValueForm divisor = operand.apply(1);
+            return dividend.isWhole()
+                    ? dividend.beside(divisor.isWhole() ? divisor : ValueForm.INTEGER)
                     : ValueForm.BIGINT;
+        } else if (function instanceof FloatConversion conversion) {
+            return conversion.form();
+        } else if (function instanceof FloatOperator) {
+            return ValueForm.DOUBLE;
+        } else if (function instanceof DecimalOperator) {
+            return ValueForm.decimal(number(call, call.operands().size() - 1));
+        } else if (function instanceof RunningSum sum) {
+            return sum.form();
         } else if (function instanceof CatalogFunction ofCatalog
                 && !ofCatalog.form().equals(ValueForm.NONE)) {
             return ofCatalog.form();
@@ -98,6 +120,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 || (function instanceof DocumentOrder && function != DocumentOrder.COMPARE)
                 || function == DialectFunction.IN_RANGE
                 || function instanceof DomainCheck
+                || function instanceof TypedInput
+                || (function instanceof DialectOperand && function != DialectOperand.UNPADDED)
                 || function == Coercion.NUMBER) {
             return operand.apply(0);
         } else if (function == TypedText.CHAR && call.operands().get(0) instanceof Scalar.Call cast) {
@@ -115,16 +139,15 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             case "TIMES" -> operand.apply(0).times(operand.apply(1));
             case "NEGATE", "NULLIF", "ABS", "BITNOT", "SHIFT_LEFT", "SHIFT_RIGHT" -> operand.apply(0);
             case "ROUND", "TRUNCATE" -> ValueForm.decimal(number(call, 1));
+            case "RANDOM" -> ValueForm.DOUBLE;
             case "DATE_PART" -> ValueForm.decimal(0);
             case "CAST", "TRY_CAST" ->
                 ScalarTypes.castTarget(call) == SqlType.NUMBER
                         ? ValueForm.decimal(
                                 call.operands().size() > 2
                                         ? number(call, 3)
-                                        : ValueForm.INTEGER
-                                                .beside(operand.apply(0))
-                                                .size())
-                        : ValueForm.of(ScalarTypes.castTarget(call));
+                                        : operand.apply(0).scale())
+                        : ofCast(call);
             case "CASE", "COALESCE", "GREATEST", "LEAST" ->
                 CommonType.resultPlaces(function, call.operands().size()).stream()
                         .filter(place -> !(call.operands().get(place) instanceof Scalar.Constant constant)
@@ -134,6 +157,15 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                         .orElse(ValueForm.NONE);
             default -> ValueForm.of(types.of(call));
         };
+    }
+
+    /** The third operand of a cast to a number names a narrower type. */
+    private static ValueForm ofCast(Scalar.Call cast) {
+        SqlType type = ScalarTypes.castTarget(cast);
+        if (cast.operands().size() == 2) {
+            return ValueForm.of(type);
+        }
+        return type == SqlType.DOUBLE ? ValueForm.REAL : type == SqlType.INTEGER ? ValueForm.SMALLINT : ValueForm.NONE;
     }
 
     /** The form of an array of some values. */
@@ -152,7 +184,7 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
                 .orElse(SqlType.ANY);
         // Each number keeps its own scale.
         return (all.size() > 1 && form.type() == SqlType.NUMBER ? ValueForm.NONE : form)
-                .array(type == SqlType.NUMBER && form.isWhole() ? form.type() : type);
+                .array(type == SqlType.NUMBER && (form.isWhole() || form.isFloating()) ? form.type() : type);
     }
 
     /** A function that gives a list keeps the form of the array that it reads, or cuts a text into texts. */
@@ -175,7 +207,14 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ofElements(operands, place -> of(operands.get(place)));
         } else if (function == AggregateFunction.SUM) {
             ValueForm term = of(operands.get(0));
-            return term.equals(ValueForm.INTEGER) ? ValueForm.BIGINT : ValueForm.decimal(term.size());
+            return term.type() == SqlType.INTEGER
+                    ? ValueForm.BIGINT
+                    : term.isFloating() ? term : ValueForm.decimal(term.scale());
+        } else if (MEANS.contains(function)) {
+            ValueForm term = of(operands.get(0));
+            return term.isFloating()
+                    ? ValueForm.DOUBLE
+                    : operands.get(0).isVolatile() ? ValueForm.NONE : ValueForm.decimal(term.scale());
         }
         return PICKING.contains(function) ? of(operands.get(0)) : ValueForm.NONE;
     }

@@ -2,6 +2,8 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.DocumentOrder;
 import io.partita.planner.model.expression.JsonCoercion;
@@ -133,6 +135,8 @@ public final class ScalarTypes {
             return fixed;
         } else if (call.function() instanceof SourceName
                 || call.function() instanceof DocumentOrder
+                || call.function() instanceof TypedInput
+                || call.function() instanceof DialectOperand
                 || call.function() == TypedText.CHAR) {
             return of(call.operands().get(0));
         } else if (call.function() instanceof LibraryFunction library) {

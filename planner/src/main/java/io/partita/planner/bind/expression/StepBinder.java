@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
@@ -86,7 +87,9 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                             : AttributeValue.of(((NameStep) step).name().text()));
             if (isOperator(step) && isJson(value)) {
                 value = step.isSubscript() ? member(value, key) : call("JSONB_GET", List.of(value, key));
-            } else if (step instanceof IndexStep && step.isSubscript() && isArray(value)) {
+            } else if (step.isSubscript()
+                    && isArray(value)
+                    && (step instanceof IndexStep || expressions.documents().elementType(value) != SqlType.ANY)) {
                 value = element(value, key);
             } else {
                 value = scope == null ? PathSteps.stepInto(value, List.of(step)) : scope.stepInto(value, List.of(step));
@@ -127,12 +130,22 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
         SqlType type = isElement(array)
                 ? expressions.types().of(array)
                 : expressions.documents().elementType(array);
-        return ArrayOperator.ELEMENT.of(
-                array, DocumentOperands.name(type), expressions.ofCatalog().place(array, place));
+        Scalar element = ArrayOperator.ELEMENT.of(
+                inner(array),
+                DocumentOperands.name(type),
+                expressions.ofCatalog().place(array, place));
+        return type == SqlType.ANY || type == SqlType.JSON ? element : DialectOperand.ELEMENT.of(element);
+    }
+
+    /** An element of which a further subscript is taken may be an array. */
+    private static Scalar inner(Scalar value) {
+        return value instanceof Scalar.Call call && call.function() == DialectOperand.ELEMENT
+                ? call.operands().get(0)
+                : value;
     }
 
     private static boolean isElement(Scalar value) {
-        return value instanceof Scalar.Call call && call.function() == ArrayOperator.ELEMENT;
+        return inner(value) instanceof Scalar.Call call && call.function() == ArrayOperator.ELEMENT;
     }
 
     private boolean isJson(Scalar value) {

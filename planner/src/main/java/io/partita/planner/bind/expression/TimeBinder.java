@@ -10,10 +10,12 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.IntervalOperator;
 import io.partita.planner.model.function.TimeParts;
@@ -39,6 +41,17 @@ final class TimeBinder {
     Scalar now(Expression.CurrentTime now) {
         SqlType type = SqlType.valueOf(now.kind().name());
         return now.precision().map(digits -> new Scalar.Now(type, digits)).orElseGet(() -> new Scalar.Now(type));
+    }
+
+    /** The current time in microseconds, which a precision rounds. */
+    static Scalar rounded(Expression.CurrentTime now) {
+        SqlType type = SqlType.valueOf(now.kind().name());
+        Scalar exact = type == SqlType.DATE ? new Scalar.Now(type) : new Scalar.Now(type, TypedInput.DIGITS);
+        return now.precision()
+                .filter(digits -> type != SqlType.DATE && digits < TypedInput.DIGITS)
+                .map(digits -> ScalarFunctions.CAST.of(
+                        exact, DocumentOperands.name(type), new Scalar.Constant(AttributeValue.of(digits))))
+                .orElse(exact);
     }
 
     Scalar extract(Expression.Extract extract) {

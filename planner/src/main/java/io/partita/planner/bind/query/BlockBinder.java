@@ -143,10 +143,12 @@ final class BlockBinder {
         if (select.distinct()) {
             OrderBinder.checkOfDistinct(terms, outputs, query);
         }
+        // Equal intervals may have different texts, so DISTINCT picks one row of them, as DISTINCT ON does.
+        boolean picksDistinct = select.distinct() && selected.stream().anyMatch(expressions::equalsByLength);
         PickedRows picked = new PickedRows(
-                outputs,
+                picksDistinct ? selected : outputs,
                 terms,
-                times.formed(groups.ofGroup(ofRows.firstOf())),
+                expressions.groupKeys(picksDistinct ? selected : groups.ofGroup(ofRows.firstOf())),
                 ofRows.qualify() == null ? null : groups.ofGroup(ofRows.qualify()));
         // Last, because the other clauses may add keys.
         BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));

@@ -3,6 +3,7 @@ package io.partita.planner.bind.query;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.bind.expression.RowText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.Plan;
@@ -15,13 +16,15 @@ import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns the columns of a {@link CatalogForm} into text, where the rows leave the statement. */
+/** Turns the columns of a {@link CatalogForm}, and whole rows, into text, where the rows leave the statement. */
 public final class CatalogResults {
     private CatalogResults() {}
 
     /** Binds a query whose rows go to the client. */
-    public static BoundStatement bind(Query query, Binding binding) {
-        BoundStatement bound = new QueryBinder(binding).bind(query);
+    public static BoundStatement bind(Query written, Binding binding) {
+        BoundStatement first = new QueryBinder(binding).bind(written);
+        Query query = RowText.inResult(written, columns(first), binding);
+        BoundStatement bound = query.equals(written) ? first : new QueryBinder(binding).bind(query);
         if (columns(bound).stream().allMatch(column -> column.form().catalog() == null)) {
             return bound;
         }

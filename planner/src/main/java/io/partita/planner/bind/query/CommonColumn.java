@@ -3,11 +3,18 @@ package io.partita.planner.bind.query;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.CommonType;
+import io.partita.planner.bind.expression.DialectBinder;
+import io.partita.planner.bind.expression.StrictTypes;
+import io.partita.planner.bind.expression.TypedNumbers;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -38,7 +45,7 @@ final class CommonColumn {
 
     private CommonColumn() {}
 
-    static ColumnDescription of(List<Branch> branches) {
+    static ColumnDescription of(List<Branch> branches, Binding binding, Position position) {
         List<ColumnDescription> typed = branches.stream()
                 .filter(branch -> branch.literal() == null)
                 .map(Branch::column)
@@ -62,7 +69,15 @@ final class CommonColumn {
                         .equals(first))) {
             return first;
         }
-        boolean fit = texts.stream().allMatch(text -> fits(text, type));
+        boolean isStrict = binding.has(Meaning.STRICT_TYPES);
+        if (isStrict) {
+            requireFit(texts, typed, position);
+        }
+        boolean fit = texts.stream().allMatch(text -> fits(text, type))
+                || (isStrict
+                        && typed.stream()
+                                .allMatch(column -> column.certainType() == SqlType.DATE
+                                        || column.certainType().isTimestamp()));
         boolean isJson = texts.isEmpty() && !typed.isEmpty() && typed.stream().allMatch(ColumnDescription::holdsJson);
         boolean isMixed = (!fit && type.stored() == AttributeType.N)
                 || typed.stream().anyMatch(column -> column.origin() == ValueOrigin.NUMBERS_AND_LITERALS);
@@ -82,6 +97,13 @@ final class CommonColumn {
                                 : isJson ? ValueOrigin.JSON_MEMBER : ValueOrigin.UNKNOWN);
     }
 
+    private static void requireFit(List<AttributeValue> texts, List<ColumnDescription> typed, Position position) {
+        typed.stream()
+                .map(column -> column.inItsForm().certainType())
+                .reduce(CommonType::of)
+                .ifPresent(type -> texts.forEach(text -> StrictTypes.requireFit(text, type, position)));
+    }
+
     private static boolean fits(AttributeValue text, SqlType type) {
         try {
             Conversions.convert(text, type, new Arguments(List.of(), Instant.EPOCH, ZoneOffset.UTC));
@@ -92,13 +114,20 @@ final class CommonColumn {
     }
 
     /** The value of a branch in the type of the column. A number is not rounded. */
-    static Scalar converted(Scalar value, Branch branch, SqlType type) {
+    static Scalar converted(Scalar value, Branch branch, ColumnDescription common, Binding binding) {
+        SqlType type = common.type();
         if (!(branch.literal() instanceof StringValue) || type == SqlType.ANY || type == SqlType.STRING) {
-            return value;
+            return binding.has(Meaning.TYPED_NUMBERS)
+                    ? TypedNumbers.inCommon(value, branch.column().certainForm(), common.form())
+                    : value;
         }
         SqlType target = type.stored() == AttributeType.N
                 ? SqlType.NUMBER
                 : type == SqlType.LOCAL_TIMESTAMP ? SqlType.TIMESTAMP : type;
-        return Conversions.castOf(value, target);
+        return Conversions.castOf(
+                type.isTemporal() && binding.has(Meaning.POSTGRESQL_TIMES)
+                        ? DialectBinder.read(TypedInput.TEXT, value, type)
+                        : value,
+                target);
     }
 }

@@ -152,7 +152,11 @@ final class CommonTables {
                     query.position());
         }
         return SetOperationBinder.bind(
-                union, seed, step, (first, next) -> new BoundRelation.Recursive(latest, union.all(), first, next));
+                relations.binding(),
+                union,
+                seed,
+                step,
+                (first, next) -> new BoundRelation.Recursive(latest, union.all(), first, next));
     }
 
     private static QueryException misplaced(Identifier name) {

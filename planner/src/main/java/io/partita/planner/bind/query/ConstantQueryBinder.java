@@ -85,15 +85,13 @@ final class ConstantQueryBinder {
                                 .withForm(types.forms().of(row.get(i))),
                         row.get(i)));
             }
-            columns.add(CommonColumn.of(branches));
+            columns.add(CommonColumn.of(branches, binding, values.position()));
             for (int row = 0; row < rows.size(); row++) {
                 rows.get(row)
                         .set(
                                 i,
                                 CommonColumn.converted(
-                                        rows.get(row).get(i),
-                                        branches.get(row),
-                                        columns.get(i).type()));
+                                        rows.get(row).get(i), branches.get(row), columns.get(i), binding));
             }
         }
         return new BoundRelation.Query(new BoundRelation.Constants(rows, columns.size()), columns);

@@ -75,9 +75,12 @@ final class GroupBinder {
     /** Returns the place of the key. */
     int addKey(Scalar key) {
         PlanningWork.checkRunning();
-        Scalar formed = expressions.comparison().formed(key);
+        Scalar formed = expressions.groupKey(key);
         if (!keys.contains(formed)) {
             keys.add(formed);
+            if (expressions.equalsByLength(key)) {
+                calls.add(AggregateCall.oneOf(key));
+            }
         }
         return keys.indexOf(formed);
     }
@@ -247,8 +250,7 @@ final class GroupBinder {
     /** A row counts also if it has NULL in it, as in PostgreSQL. */
     private Scalar asOneValue(Expression.RowValue row) {
 
-        return new Scalar.Call(
-                ScalarFunctions.LIST, expressions.comparison().formed(expressions.bindAll(row.elements())));
+        return new Scalar.Call(ScalarFunctions.LIST, expressions.groupKeys(expressions.bindAll(row.elements())));
     }
 
     private Scalar aggregated(AggregateFunction function, Expression written, Scalar operand) {
@@ -263,7 +265,13 @@ final class GroupBinder {
                     written.position());
         }
         return switch (taken.get(0)) {
-            case N -> expressions.number(written, operand);
+            // Only SUM keeps the type REAL.
+            case N ->
+                expressions.number(
+                        written,
+                        function == AggregateFunction.SUM
+                                ? operand
+                                : expressions.numbers().converted(operand, SqlType.DOUBLE));
             case BOOL ->
                 expressions.coercion().named(written, expressions.coercion().truth(written, operand));
             default -> expressions.coercion().named(written, operand);
@@ -277,7 +285,10 @@ final class GroupBinder {
                     .comparison()
                     .known(expressions.orderedDocuments().key(operands.get(0))));
         }
-        boolean compares = distinct || function == AggregateFunction.MODE || function == AggregateFunction.GROUPING;
+        if (function == AggregateFunction.GROUPING || (function == AggregateFunction.COUNT && distinct)) {
+            return expressions.groupKeys(operands);
+        }
+        boolean compares = distinct || function == AggregateFunction.MODE;
         return compares ? expressions.comparison().formed(operands) : operands;
     }
 
@@ -350,7 +361,10 @@ final class GroupBinder {
             return scalar;
         }
         PlanningWork.checkRunning();
-        int key = keys.indexOf(expressions.comparison().formed(scalar));
+        int key = keys.indexOf(expressions.groupKey(scalar));
+        if (key >= 0 && expressions.equalsByLength(scalar)) {
+            return interval(scalar, key);
+        }
         if (key >= 0 && (!scalar.isConstant() || !sets.isEmpty())) {
             BoundField grouped = new BoundField.Grouped(key);
             return scope.field(
@@ -377,10 +391,22 @@ final class GroupBinder {
         return scalar instanceof Scalar.Column column ? subqueryOfGroup(column) : scalar;
     }
 
+    /** The key of a group of intervals is their length. The group shows one of them, unless its grouping set leaves the key out. */
+    private Scalar interval(Scalar value, int key) {
+        AggregateCall call = AggregateCall.oneOf(value);
+        Scalar shown = scope.field(
+                call,
+                () -> new BoundField.Grouped(keys.size() + calls.indexOf(call)),
+                types.describe("", value),
+                written(value));
+        Scalar length = scope.field(new BoundField.Grouped(key), SqlType.NUMBER, written(value));
+        return ScalarFunctions.CASE.of(ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(length)), shown);
+    }
+
     /** Whether every grouping set has the whole primary key of the table of a column. */
     boolean isDetermined(Scalar.Column column) {
         List<Integer> key = scope.primaryKey(column).stream()
-                .map(expressions.comparison()::formed)
+                .map(expressions::groupKey)
                 .map(keys::indexOf)
                 .toList();
         return !key.isEmpty() && !key.contains(-1) && sets.stream().allMatch(set -> set.containsAll(key));

@@ -134,13 +134,13 @@ record PickedRows(
                 Bounds.NONE);
     }
 
-    private static List<BoundField> fields(BoundRelation rows) {
+    static List<BoundField> fields(BoundRelation rows) {
         return IntStream.range(0, rows.width())
                 .<BoundField>mapToObj(BoundField.Input::new)
                 .toList();
     }
 
-    private static List<Scalar> range(int from, int to) {
+    static List<Scalar> range(int from, int to) {
         return IntStream.range(from, to).<Scalar>mapToObj(Scalar.Column::new).toList();
     }
 }

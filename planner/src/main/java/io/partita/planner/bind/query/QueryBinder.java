@@ -12,6 +12,8 @@ import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.SqlType;
 
 /** Queries: which of them are executed, and by which binder. */
 public final class QueryBinder {
@@ -51,6 +53,11 @@ public final class QueryBinder {
     /** Items are sorted before their outputs are computed, so an output that is drawn and sorted by takes the longer road. */
     private BoundStatement ofItems(Query query, SingleTableBinder binder) {
         BoundQuery bound = binder.bind(query);
+        if (binding.has(Meaning.POSTGRESQL_TIMES)
+                && ((Select) query.body()).distinct()
+                && bound.columns().stream().anyMatch(column -> column.type() == SqlType.INTERVAL)) {
+            return new RelationBinder(binding).statement(query);
+        }
         return bound.output() instanceof BoundQuery.Columns columns
                         && bound.order().stream().anyMatch(term -> term.value().isVolatile())
                         && columns.scalars().stream().anyMatch(Scalar::isVolatile)

@@ -142,7 +142,7 @@ public final class RelationBinder {
             return returned(effect);
         } else if (body instanceof Query.SetOperation operation) {
             return SetOperationBinder.bind(
-                    operation, body(operation.left(), outer, isOpen), body(operation.right(), outer, isOpen));
+                    binding, operation, body(operation.left(), outer, isOpen), body(operation.right(), outer, isOpen));
         }
         return values((Query.Values) body, outer);
     }

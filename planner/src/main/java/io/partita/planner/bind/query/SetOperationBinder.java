@@ -4,12 +4,14 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.OpenStar;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.bind.query.CommonColumn.Branch;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.plan.RowNode.SetKind;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -29,8 +31,12 @@ final class SetOperationBinder {
     private SetOperationBinder() {}
 
     static BoundRelation.Query bind(
-            Query.SetOperation operation, BoundRelation.Query leftQuery, BoundRelation.Query rightQuery) {
+            Binding binding,
+            Query.SetOperation operation,
+            BoundRelation.Query leftQuery,
+            BoundRelation.Query rightQuery) {
         return bind(
+                binding,
                 operation,
                 leftQuery,
                 rightQuery,
@@ -40,6 +46,7 @@ final class SetOperationBinder {
 
     /** @param combine makes one relation of both sides, once they have the same columns */
     static BoundRelation.Query bind(
+            Binding binding,
             Query.SetOperation operation,
             BoundRelation.Query leftQuery,
             BoundRelation.Query rightQuery,
@@ -56,16 +63,27 @@ final class SetOperationBinder {
         }
         List<ColumnDescription> columns = new ArrayList<>();
         for (int i = 0; i < left.branches.size(); i++) {
-            columns.add(CommonColumn.of(List.of(left.branches.get(i), right.branches.get(i))));
+            columns.add(CommonColumn.of(
+                    List.of(left.branches.get(i), right.branches.get(i)), binding, operation.position()));
         }
         OpenStar star = OpenStar.of(Stream.of(leftQuery.star(), rightQuery.star()));
-        BoundRelation combined =
-                combine.apply(left.relation(columns, star != null), right.relation(columns, star != null));
+        BoundRelation combined = combine.apply(
+                left.relation(columns, star != null, binding), right.relation(columns, star != null, binding));
         List<SqlType> types = Stream.concat(columns.stream(), Stream.of(OpenStar.COLUMN))
                 .limit(combined.width())
                 .map(ColumnDescription::certainType)
                 .toList();
         boolean compares = !operation.all() || operation.operator() != Query.SetOperator.UNION;
+        if (compares
+                && binding.has(Meaning.POSTGRESQL_TIMES)
+                && types.contains(SqlType.INTERVAL)
+                && combined instanceof BoundRelation.Combined set) {
+            List<SqlType> others = types.stream()
+                    .map(type -> type == SqlType.INTERVAL ? SqlType.ANY : type)
+                    .toList();
+            return new BoundRelation.Query(
+                    IntervalSets.of((BoundRelation.Combined) TimeComparison.formed(set, others), types), columns, star);
+        }
         return new BoundRelation.Query(compares ? TimeComparison.formed(combined, types) : combined, columns, star);
     }
 
@@ -136,11 +154,10 @@ final class SetOperationBinder {
             branches.add(Branch.of(query.columns().get(column), expression(query.relation(), column)));
         }
 
-        BoundRelation relation(List<ColumnDescription> columns, boolean isOpen) {
+        BoundRelation relation(List<ColumnDescription> columns, boolean isOpen, Binding binding) {
             List<Scalar> outputs = new ArrayList<>();
             for (int i = 0; i < values.size(); i++) {
-                outputs.add(CommonColumn.converted(
-                        values.get(i), branches.get(i), columns.get(i).type()));
+                outputs.add(CommonColumn.converted(values.get(i), branches.get(i), columns.get(i), binding));
             }
             if (isOpen) {
                 outputs.add(hidden);

@@ -72,6 +72,14 @@ final class SubqueryBinder {
         List<Expression> operands = row == null ? List.of(in.operand()) : row.elements();
         List<Scalar> bound = expressions.bindAll(operands);
         BoundRelation.Query query = query(in.query(), operands.size(), in.position());
+        for (int place = 0; place < bound.size(); place++) {
+            expressions
+                    .strict()
+                    .requireRelated(
+                            operands.get(place),
+                            bound.get(place),
+                            query.columns().get(place));
+        }
         TimeComparison.WithQuery compared = expressions.compared().withQuery(bound, query);
         Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
         return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
@@ -80,6 +88,9 @@ final class SubqueryBinder {
     private Scalar quantified(Expression.Quantified quantified) {
         Scalar operand = expressions.bind(quantified.left());
         BoundRelation.Query query = query(quantified.query(), 1, quantified.position());
+        expressions
+                .strict()
+                .requireRelated(quantified.left(), operand, query.columns().get(0));
         TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
                 expressions.types().enums().ordered(operand, query),
                 () -> expressions.compared().withQuery(List.of(operand), query));

@@ -77,7 +77,7 @@ final class WindowBinder {
         List<Scalar> operands = groups.operands(function.function(), call);
         Scalar filter = call.filter().map(expressions::condition).orElse(null);
         Window window = resolved(call.over().orElseThrow(), 0);
-        List<Scalar> partition = expressions.comparison().formed(expressions.bindAll(window.partitionBy()));
+        List<Scalar> partition = expressions.groupKeys(expressions.bindAll(window.partitionBy()));
         List<SortTerm> order = groups.order(window.orderBy());
         groups.allow(GroupBinder.Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
         Frame frame = window.frame().map(each -> frame(each, order)).orElse(Frame.DEFAULT);

@@ -70,6 +70,13 @@ final class AssignedValueBinder {
         }
     }
 
+    /** Reads a literal for a date or a time. The column cannot tell it from an instant, whose offset counts. */
+    static Scalar time(ExpressionBinder expressions, Expression written, Scalar value, ColumnRule column) {
+        return written instanceof Expression.StringLiteral && column.type().isTemporal()
+                ? expressions.dialect().input(written, value, column.literalType())
+                : value;
+    }
+
     private static boolean isUntyped(Expression written) {
         return written instanceof Expression.StringLiteral
                 || written instanceof Expression.Parameter
@@ -77,12 +84,14 @@ final class AssignedValueBinder {
     }
 
     UpdateValue bind(Expression expression, Scalar bound) {
-        Scalar value = lifted(expression, column.numbers() == null ? bound : unchecked(bound));
+        Scalar value = expressions
+                .numbers()
+                .converted(lifted(expression, column.numbers() == null ? bound : unchecked(bound)), column.type());
         expressions.expect(expression, new Scalar.Attribute(target));
         if (value instanceof Scalar.Missing) {
             throw BindingRefusals.invalid("MISSING cannot be assigned: REMOVE the attribute", expression.position());
         } else if (value.isConstant()) {
-            return new WritePlan.Given(expressions.dialect().local(expression, value, column.literalType()));
+            return new WritePlan.Given(time(expressions, expression, value, column));
         }
         AttributePaths paths = AttributePaths.of(List.of(value));
         if (paths.isWhole()) {
@@ -121,7 +130,7 @@ final class AssignedValueBinder {
                 && expression instanceof FunctionCall function
                 && call.function() == ScalarFunctions.COALESCE
                 && function.arguments().size() == call.operands().size()
-                && !(column.hasLabels() && expressions.binding().has(Meaning.CHECKED_TEXT))
+                && !(column.hasLabels() && expressions.binding().has(Meaning.STRICT_TYPES))
                 && call.operands().stream().noneMatch(expressions.types()::holdsJson)) {
             // Beside JSON or an enum, the text of a literal decides how it is read, so it stays in the plan.
             return lifted(call, function.arguments());

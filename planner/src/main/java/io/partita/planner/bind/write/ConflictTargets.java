@@ -16,12 +16,14 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.plan.WritePlan.ConflictTarget;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
@@ -43,8 +45,19 @@ final class ConflictTargets {
 
     /** @throws QueryException INVALID_STATEMENT if nothing keeps the columns unique */
     static ConflictTarget of(OnConflict clause, SqlTable table, Binding binding) {
+        boolean isStrict = binding.has(Meaning.STRICT_INSERTS);
+        if (isStrict && clause instanceof Statement.DoUpdate) {
+            throw new QueryException(
+                    QueryErrorCode.SYNTAX,
+                    "DO UPDATE needs a target; write ON CONFLICT (columns) or ON CONFLICT ON CONSTRAINT name",
+                    clause.position());
+        }
+        boolean needsCondition = isStrict
+                && clause instanceof Statement.ConflictOf of
+                && of.condition().isEmpty();
         List<TableConstraint.Unique> uniques = table.rules().all(TableConstraint.Unique.class).stream()
                 .filter(TableConstraint::isEnforced)
+                .filter(unique -> unique.condition() == null || !needsCondition)
                 .toList();
         if (clause instanceof Statement.ConflictOf conflict) {
             List<Identifier> names = conflict.parts().stream()
@@ -70,7 +83,7 @@ final class ConflictTargets {
                                     .columns())))
                             .toList());
             if (!target.isKey() && target.uniques().isEmpty()) {
-                throw notUnique(names, columns, table);
+                throw isStrict ? noTarget(conflict) : notUnique(names, columns, table);
             }
             return target;
         } else if (clause instanceof Statement.ConflictOn conflict) {
@@ -115,9 +128,11 @@ final class ConflictTargets {
                 .findFirst()
                 .orElse(List.of());
         if (matching.isEmpty()) {
-            throw BindingRefusals.invalid(
-                    "no unique index has exactly these expressions; create one, or write ON CONFLICT alone",
-                    conflict.parts().get(0).position());
+            throw binding.has(Meaning.STRICT_INSERTS)
+                    ? noTarget(conflict)
+                    : BindingRefusals.invalid(
+                            "no unique index has exactly these expressions; create one, or write ON CONFLICT alone",
+                            conflict.parts().get(0).position());
         }
         return target(false, matching);
     }
@@ -142,6 +157,13 @@ final class ConflictTargets {
                         .filter(unique -> unique.id() != TableConstraint.NO_GUARDS)
                         .map(TableConstraint::name)
                         .collect(Collectors.toSet()));
+    }
+
+    private static QueryException noTarget(Statement.ConflictOf conflict) {
+        return BindingRefusals.invalid(
+                        "no key or unique index matches this target; name all its columns, and for a partial index add its WHERE",
+                        conflict.parts().get(0).position())
+                .inPostgresql(PostgresqlState.NO_CONFLICT_TARGET);
     }
 
     private static QueryException notUnique(List<Identifier> names, Set<String> columns, SqlTable table) {

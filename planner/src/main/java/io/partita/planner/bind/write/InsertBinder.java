@@ -257,7 +257,11 @@ public final class InsertBinder {
                     .assigned(values.bindValue(row.get(i)), rules.of(name).type());
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
-            value = values.dialect().local(row.get(i), value, rules.of(name).literalType());
+            value = AssignedValueBinder.time(
+                    values,
+                    row.get(i),
+                    values.numbers().converted(value, rules.of(name).type()),
+                    rules.of(name));
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
             operands.add(asShown(
                     name,

@@ -147,7 +147,7 @@ final class InsertQueryBinder {
     private void expectValue(Expression value, String attribute) {
         if (put.table().holdsInstants(attribute)) {
             binding.parameters().expect(value, SqlType.TIMESTAMPTZ, attribute);
-        } else if (value instanceof Expression.StringLiteral && binding.has(Meaning.CHECKED_TEXT)) {
+        } else if (value instanceof Expression.StringLiteral && binding.has(Meaning.STRICT_TYPES)) {
             AssignedValueBinder.tryLiteral(
                     value, ColumnRules.of(put.table().definition()).of(attribute), binding);
         }

@@ -1,5 +1,10 @@
 package io.partita.planner.execute.reduction;
 
+import io.partita.planner.model.dialect.DecimalOperator;
+import io.partita.planner.model.dialect.DialectOperand;
+import io.partita.planner.model.dialect.FloatConversion;
+import io.partita.planner.model.dialect.FloatOperator;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.DialectFunction;
@@ -31,6 +36,11 @@ final class PortableFunctions {
         add("", ScalarFunctions.values());
         add("coercion", Coercion.values());
         add("dialect", DialectFunction.values());
+        add("float", FloatOperator.values());
+        add("floating", FloatConversion.values());
+        add("decimal", DecimalOperator.values());
+        add("input", TypedInput.values());
+        add("operand", DialectOperand.values());
         add("typed", TypedText.values());
         add("json", JsonCoercion.values());
         add("array", ArrayOperator.values());

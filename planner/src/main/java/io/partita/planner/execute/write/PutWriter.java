@@ -58,7 +58,7 @@ final class PutWriter {
 
     private static boolean writesRowsOnce(@Nullable Execution execution) {
         return execution != null
-                && execution.options().dialect().has(Meaning.UPSERT_ONCE)
+                && execution.options().dialect().has(Meaning.STRICT_INSERTS)
                 && execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS;
     }
 

@@ -11,10 +11,13 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.constraint.UserTypeEncoding;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.UserType;
 import io.partita.planner.model.type.ValueJson;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class UserTypes {
     private static final SystemTable TABLE = SystemTable.TYPES;
     private static final String DEFINITION = "definition";
+    private static final String STATEMENT = "unfinished";
+    private static final String TARGET = "target";
 
     private final ItemStore store;
     private final Runnable onChange;
@@ -107,6 +112,42 @@ public final class UserTypes {
         return store.capabilities().transactions()
                 ? NamedItems.rename(store, TABLE, before.name(), unchanged, item(after))
                 : replace(null, after) && replace(before, null);
+    }
+
+    /**
+     * Requires that no other change of a type is unfinished. That change has reached only some tables, and could not be finished after this one.
+     *
+     * @return whether this very change is unfinished
+     */
+    public boolean requireNoOtherChange(UserType before, @Nullable UserType after) {
+        Item marked = NamedItems.read(store, TABLE).stream()
+                .filter(item -> item.get(TARGET) != null
+                        && AttributeValue.of(before.name()).equals(item.get(TABLE.partitionKey())))
+                .findFirst()
+                .orElse(null);
+        if (marked != null
+                && (after == null || !marked.get(TARGET).equals(item(after).get(DEFINITION)))) {
+            throw new QueryException(
+                    QueryErrorCode.LOCK_NOT_AVAILABLE,
+                    "a change of the type \"" + before.name()
+                            + "\" is running or was interrupted; wait for it, or finish it with: "
+                            + new StoredMap(marked.attributes()).text(STATEMENT));
+        }
+        return marked != null;
+    }
+
+    /** Notes a change as unfinished, until {@link #replace} ends it. Returns false if another client was first. */
+    public boolean begin(UserType before, UserType after, String statement) {
+        Map<String, AttributeValue> marked = new HashMap<>(item(before).attributes());
+        marked.put(STATEMENT, AttributeValue.of(statement));
+        marked.put(TARGET, item(after).get(DEFINITION));
+        return NamedItems.replace(
+                store,
+                TABLE,
+                new Condition.And(List.of(
+                        Condition.equal(Path.of(DEFINITION), marked.get(DEFINITION)),
+                        new Condition.NotExists(Path.of(TARGET)))),
+                Item.of(marked));
     }
 
     /** The definition is JSON text, because not every endpoint compares documents in a condition. */

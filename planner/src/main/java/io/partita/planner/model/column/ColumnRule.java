@@ -4,6 +4,8 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.planner.model.dialect.FloatConversion;
+import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -17,10 +19,12 @@ import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.type.ValueForm;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -181,12 +185,45 @@ public final class ColumnRule {
      * @throws QueryException if the column does not take the value
      */
     public @Nullable AttributeValue assign(AttributeValue value, Arguments arguments) {
-        AttributeValue typed = typed(isOfSqlTable ? SpelledTimes.read(value, type, arguments) : value, arguments);
+        boolean isStrict = isOfSqlTable && arguments.has(Meaning.STRICT_TYPES);
+        AttributeValue given = isStrict ? input(value, arguments) : value;
+        AttributeValue typed = typed(isOfSqlTable ? SpelledTimes.read(given, type, arguments) : given, arguments);
         try {
             return enumType == null || typed == null ? typed : enumType.require(typed);
         } catch (QueryException noLabel) {
             throw QueryException.of(
                     noLabel.code(), "column \"" + name + "\" cannot take its value: " + noLabel.getMessage(), noLabel);
+        }
+    }
+
+    /** Prepares a value that is known to be text. {@link #assign} cannot tell such a time from an instant, whose offset counts. */
+    public AttributeValue ofText(AttributeValue text, Arguments arguments) {
+        return type.isTemporal() && arguments.has(Meaning.POSTGRESQL_TIMES)
+                ? TypedInput.TEXT.read(text, literalType(), arguments)
+                : text;
+    }
+
+    /** Prepares a value of a query's column. */
+    AttributeValue ofColumn(AttributeValue value, ColumnDescription source, Arguments arguments) {
+        FloatConversion conversion =
+                arguments.has(Meaning.TYPED_NUMBERS) ? FloatConversion.between(source.certainForm(), type) : null;
+        return conversion != null
+                ? conversion.apply(value)
+                : source.certainType() == SqlType.STRING ? ofText(value, arguments) : value;
+    }
+
+    /** The value as PostgreSQL reads it for this column. */
+    private AttributeValue input(AttributeValue value, Arguments arguments) {
+        try {
+            if (type == SqlType.DOUBLE) {
+                return FloatConversion.to(ValueForm.of(type, declared.name()))
+                        .apply(value instanceof StringValue ? Conversions.convert(value, type, arguments) : value);
+            }
+            return value instanceof StringValue && (TypedInput.concerns(type) || canonical == TypedText.CHAR)
+                    ? TypedInput.VALUE.read(value, literalType(), arguments)
+                    : value;
+        } catch (QueryException unfit) {
+            throw unconverted(value, unfit);
         }
     }
 
@@ -269,9 +306,7 @@ public final class ColumnRule {
                 : SqlType.of(Objects.requireNonNull(stored));
         try {
             if (isJson) {
-                boolean keepsNull = isOfSqlTable
-                        && arguments.execution() != null
-                        && arguments.execution().options().dialect().has(Meaning.JSON_VALUES);
+                boolean keepsNull = isOfSqlTable && arguments.has(Meaning.JSON_VALUES);
                 return keepsNull
                         ? JsonCoercion.JSONB.apply(value)
                         : Conversions.convert(value, SqlType.JSON, arguments);
@@ -285,8 +320,7 @@ public final class ColumnRule {
                     : Conversions.convert(value, target, arguments);
         } catch (QueryException unfit) {
             if (declared.isKept() || role != Role.PLAIN) {
-                boolean isText = unfit.code() == QueryErrorCode.INVALID_VALUE;
-                throw refused(value, unfit, isText ? QueryErrorCode.INVALID_TEXT : unfit.code());
+                throw unconverted(value, unfit);
             }
             return value;
         }
@@ -297,6 +331,13 @@ public final class ColumnRule {
             case MAP, LIST, STRING_SET, NUMBER_SET, BINARY_SET -> true;
             default -> false;
         };
+    }
+
+    private QueryException unconverted(AttributeValue value, QueryException unfit) {
+        return refused(
+                value,
+                unfit,
+                unfit.code() == QueryErrorCode.INVALID_VALUE ? QueryErrorCode.INVALID_TEXT : unfit.code());
     }
 
     private QueryException refused(AttributeValue value, QueryException reason, QueryErrorCode code) {

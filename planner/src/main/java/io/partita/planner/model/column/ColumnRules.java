@@ -36,6 +36,7 @@ public final class ColumnRules {
     private final boolean isClosed;
     private final Declarations declarations;
     private final Set<String> quoted = new HashSet<>();
+    private final Map<String, ColumnDescription> sources = new HashMap<>();
 
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
@@ -68,6 +69,8 @@ public final class ColumnRules {
                         .isQuotedFor(copies.of(attributes.get(place)).type()))
                 .mapToObj(attributes::get)
                 .forEach(copies.quoted::add);
+        IntStream.range(0, attributes.size())
+                .forEach(place -> copies.sources.put(attributes.get(place), columns.get(place)));
         return copies;
     }
 
@@ -147,6 +150,9 @@ public final class ColumnRules {
             AttributeValue value = attribute.getValue();
             AttributeValue given =
                     !quoted.isEmpty() && quoted.contains(attribute.getKey()) ? JsonCoercion.TEXT.apply(value) : value;
+            if (rule != null && sources.containsKey(attribute.getKey())) {
+                given = rule.ofColumn(given, sources.get(attribute.getKey()), arguments);
+            }
             AttributeValue stored = rule == null ? value : rule.assign(given, arguments);
             if (stored != value) {
                 changed = changed == null ? new HashMap<>(item.attributes()) : changed;

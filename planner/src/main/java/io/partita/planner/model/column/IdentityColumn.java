@@ -6,6 +6,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.DeclaredType;
@@ -55,8 +56,9 @@ public record IdentityColumn(
     /** The refusal of a value for a column that is GENERATED ALWAYS. */
     public QueryException takesNoValue() {
         return new QueryException(
-                QueryErrorCode.INVALID_STATEMENT,
-                "column \"" + name + "\" is GENERATED ALWAYS and takes no value; leave it out");
+                        QueryErrorCode.INVALID_STATEMENT,
+                        "column \"" + name + "\" is GENERATED ALWAYS and takes no value; leave it out")
+                .inPostgresql(PostgresqlState.GENERATED_ALWAYS);
     }
 
     /** The same in the region of a number. An INT has room for 21 regions, and 90 regions of a BIGINT stay below 2^53. */

@@ -7,6 +7,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.session.Meaning;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +54,7 @@ public record RowDefaults(
     }
 
     /**
-     * A row with its defaults. NULL stays, except in the identity column.
+     * A row with its defaults. NULL stays, except in the identity column if the dialect draws a number for it.
      *
      */
     public Map<String, AttributeValue> fill(Map<String, AttributeValue> row, Arguments arguments, Numbering numbers) {
@@ -67,7 +68,9 @@ public record RowDefaults(
         }));
         if (identity != null) {
             AttributeValue given = row.get(identity.name());
-            if (given == null || given.type() == AttributeType.NULL) {
+            if (given == null
+                    || (given.type() == AttributeType.NULL
+                            && (identity.follows() || !arguments.has(Meaning.STRICT_INSERTS)))) {
                 filled.put(identity.name(), AttributeValue.of(numbers.next(identity)));
             } else if (identity.identity().always()) {
                 throw identity.takesNoValue();

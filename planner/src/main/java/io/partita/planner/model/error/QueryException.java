@@ -12,6 +12,7 @@ public final class QueryException extends RuntimeException {
     private final QueryErrorCode code;
     private final transient Position position;
     private @Nullable String constraint;
+    private @Nullable PostgresqlState postgresqlState;
 
     public QueryException(QueryErrorCode code, String message) {
         this(code, message, Position.NONE, null);
@@ -26,6 +27,7 @@ public final class QueryException extends RuntimeException {
         super(position.equals(Position.NONE) ? message : position + ": " + message, cause);
         this.code = code;
         this.position = position;
+        this.postgresqlState = code.sqlState().startsWith("22") ? PostgresqlState.of(cause) : null;
     }
 
     /**
@@ -70,6 +72,16 @@ public final class QueryException extends RuntimeException {
 
     public QueryErrorCode code() {
         return code;
+    }
+
+    /** Notes the SQLSTATE that the dialect {@code postgresql} reports in place of the code's. */
+    public QueryException inPostgresql(@Nullable PostgresqlState state) {
+        postgresqlState = state;
+        return this;
+    }
+
+    public @Nullable PostgresqlState postgresqlState() {
+        return postgresqlState;
     }
 
     /** Notes the constraint that a row breaks, in words that show none of its values. */

@@ -5,6 +5,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -165,6 +166,11 @@ public record Arguments(
                     QueryErrorCode.INVALID_VALUE, "the time zone is known only when the statement is executed");
         }
         return zone;
+    }
+
+    /** Whether the dialect of the executing session has a meaning. */
+    public boolean has(Meaning meaning) {
+        return execution != null && execution.options().dialect().has(meaning);
     }
 
     public boolean isInUtc() {

@@ -19,7 +19,7 @@ public final class Arithmetic {
 
     private Arithmetic() {}
 
-    static Evaluation unary(OfNumber function) {
+    public static Evaluation unary(OfNumber function) {
         return (operands, row, arguments) -> {
             AttributeValue value = operands.get(0).evaluate(row, arguments);
             if (value instanceof NumberValue number) {
@@ -30,7 +30,7 @@ public final class Arithmetic {
         };
     }
 
-    static Evaluation binary(OfNumbers function) {
+    public static Evaluation binary(OfNumbers function) {
         return Evaluation.strict(
                 "NUMBER",
                 value -> value instanceof NumberValue,
@@ -73,7 +73,7 @@ public final class Arithmetic {
         }
     }
 
-    private static void requireDivisor(BigDecimal divisor) {
+    public static void requireDivisor(BigDecimal divisor) {
         if (divisor.signum() == 0) {
             throw new QueryException(QueryErrorCode.DIVISION_BY_ZERO, "division by zero");
         }
@@ -81,13 +81,13 @@ public final class Arithmetic {
 
     @Immutable
     @FunctionalInterface
-    interface OfNumber {
+    public interface OfNumber {
         BigDecimal of(BigDecimal number);
     }
 
     @Immutable
     @FunctionalInterface
-    interface OfNumbers {
+    public interface OfNumbers {
         BigDecimal of(BigDecimal left, BigDecimal right);
     }
 }

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.ItemSize;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
@@ -69,7 +70,7 @@ public final class Conversions {
         return ScalarFunctions.CAST.of(value, new Scalar.Constant(AttributeValue.of(type.name())));
     }
 
-    static String name(Scalar name) {
+    public static String name(Scalar name) {
         return ((StringValue) ((Scalar.Constant) name).value()).value();
     }
 
@@ -216,11 +217,14 @@ public final class Conversions {
 
     private static QueryException mismatch(AttributeValue value, SqlType type) {
         return new QueryException(
-                QueryErrorCode.TYPE_MISMATCH, "a " + value.type().words() + " cannot be cast to " + type.sqlName());
+                        QueryErrorCode.TYPE_MISMATCH,
+                        "a " + value.type().words() + " cannot be cast to " + type.sqlName())
+                .inPostgresql(PostgresqlState.NO_SUCH_CAST);
     }
 
-    static QueryException invalid(String text, SqlType type) {
+    public static QueryException invalid(String text, SqlType type) {
         String shown = text.length() > 60 ? text.substring(0, 60) + "…" : text;
-        return new QueryException(QueryErrorCode.INVALID_VALUE, "'" + shown + "' is no " + type.sqlName());
+        return (type.isTemporal() ? PostgresqlState.INVALID_TIME : PostgresqlState.INVALID_TEXT)
+                .invalid("'" + shown + "' is no " + type.sqlName());
     }
 }

@@ -6,7 +6,9 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that only the dialect {@code postgresql} has. */
@@ -18,14 +20,19 @@ public enum DialectFunction implements ScalarFunction {
                     (dividend, divisor) -> dividend.scale() > 0 || divisor.scale() > 0 || divisor.signum() == 0
                             ? Arithmetic.divide(dividend, divisor)
                             : dividend.divideToIntegralValue(divisor))),
-    /** The {@link PostgresqlText} of its first operand. The others are the name of its type, its scale, and the type of the elements of an array. */
+    /** The {@link PostgresqlText} of its first operand. The others are the name of its type, the size of its form, and the type of the elements of an array. */
     TEXT(SqlType.STRING, DialectFunction::text),
+    /** The text of a row, which is the first operand. The others are its fields. */
+    ROW_TEXT(SqlType.STRING, DialectFunction::rowText),
     /** A number, which has to be in the {@link IntegerRange} that the second operand names. */
     IN_RANGE(SqlType.NUMBER, DialectFunction::inRange),
     /** The one spelling of a UUID, or an error if the operand is none. */
     CHECKED_UUID(SqlType.STRING, DialectFunction::uuid),
-    /** The text of a date or a time without its offset. */
-    WITHOUT_OFFSET(SqlType.STRING, DialectFunction::withoutOffset),
+    /** Shifts the 32 bits of an INTEGER. */
+    INTEGER_SHIFT_LEFT(
+            SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() << by.intValue()))),
+    INTEGER_SHIFT_RIGHT(
+            SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() >> by.intValue()))),
     /** A timestamp, or an array of them, as JSON spells it. The second operand names its type. */
     JSON_TIME(SqlType.ANY, DialectFunction::jsonTime);
 
@@ -45,14 +52,28 @@ public enum DialectFunction implements ScalarFunction {
         int scale = ((AttributeValue.NumberValue) ((Scalar.Constant) operands.get(2)).value())
                 .value()
                 .intValue();
+        boolean isFloating =
+                Conversions.name(operands.get(operands.size() > 3 ? 3 : 1)).equals(SqlType.DOUBLE.name());
+        ValueForm form = isFloating ? new ValueForm(SqlType.DOUBLE, scale) : ValueForm.decimal(scale);
         String text = PostgresqlText.of(
                 value,
                 SqlType.valueOf(((AttributeValue.StringValue) ((Scalar.Constant) operands.get(1)).value()).value()),
-                operands.size() > 3
-                        ? ValueForm.decimal(scale).array(SqlType.valueOf(Conversions.name(operands.get(3))))
-                        : ValueForm.decimal(scale),
+                operands.size() > 3 ? form.array(SqlType.valueOf(Conversions.name(operands.get(3)))) : form,
                 arguments::timeZone);
         return text == null ? value : AttributeValue.of(text);
+    }
+
+    private static AttributeValue rowText(List<Scalar> operands, Row row, Arguments arguments) {
+        if (!Truth.isKnown(operands.get(0).evaluate(row, arguments))) {
+            return Truth.UNKNOWN;
+        }
+        StringJoiner fields = new StringJoiner(",", "(", ")");
+        for (Scalar operand : operands.subList(1, operands.size())) {
+            AttributeValue value = operand.evaluate(row, arguments);
+            fields.add(Truth.isKnown(value) ? PostgresqlText.field(value) : "");
+            TextLength.require(fields.length());
+        }
+        return AttributeValue.of(fields.toString());
     }
 
     private static @Nullable AttributeValue inRange(List<Scalar> operands, Row row, Arguments arguments) {
@@ -76,13 +97,6 @@ public enum DialectFunction implements ScalarFunction {
                 : value;
     }
 
-    private static @Nullable AttributeValue withoutOffset(List<Scalar> operands, Row row, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(row, arguments);
-        return value instanceof AttributeValue.StringValue text
-                ? AttributeValue.of(SpelledTimes.withoutOffset(text.value()))
-                : value;
-    }
-
     private static @Nullable AttributeValue jsonTime(List<Scalar> operands, Row row, Arguments arguments) {
         SqlType type = SqlType.valueOf(Conversions.name(operands.get(1)));
         return Spread.map(
@@ -98,7 +112,7 @@ public enum DialectFunction implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == IN_RANGE || this == JSON_TIME || this == WITHOUT_OFFSET;
+        return this == IN_RANGE || this == CHECKED_UUID || this == JSON_TIME;
     }
 
     @Override

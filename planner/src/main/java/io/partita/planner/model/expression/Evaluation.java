@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** How a function gets its value from operands that are not evaluated yet. */
 @Immutable
 @FunctionalInterface
-interface Evaluation {
+public interface Evaluation {
 
     /** The value, or null for MISSING. */
     @Nullable

@@ -2,6 +2,7 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.Arrays;
@@ -33,8 +34,7 @@ public final class LikePattern {
      */
     public static LikePattern of(String pattern, String escape) {
         if (!escape.isEmpty() && escape.codePointCount(0, escape.length()) != 1) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE, "the escape of LIKE is one character, not '" + escape + "'");
+            throw PostgresqlState.INVALID_ESCAPE.invalid("the escape of LIKE is one character, not '" + escape + "'");
         }
         int escapeCharacter = escape.isEmpty() ? ANY_TEXT : escape.codePointAt(0);
         int[] symbols = new int[pattern.length()];
@@ -66,8 +66,7 @@ public final class LikePattern {
     private static int escaped(String pattern, int at, int escape) {
         int character = at < pattern.length() ? pattern.codePointAt(at) : ANY_TEXT;
         if (character != '%' && character != '_' && character != escape) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE,
+            throw PostgresqlState.INVALID_ESCAPE.invalid(
                     "the escape of LIKE must stand before %, _ or itself in the pattern '" + pattern + "'");
         }
         return character;

@@ -40,6 +40,7 @@ public final class PostgresqlText {
     private static final int LARGEST_PLAIN = 14;
     private static final int LARGEST_PLAIN_REAL = 5;
 
+    private static final Pattern BARE_FIELD = Pattern.compile("[^\\s(),\"\\\\]+");
     private static final Pattern WHOLE_HOURS = Pattern.compile("T.*[-+]\\d\\d$");
 
     private PostgresqlText() {}
@@ -84,8 +85,18 @@ public final class PostgresqlText {
                 () -> Jsonb.text(value)));
     }
 
+    /** A field of a row, with quotes where it needs them. */
+    static String field(AttributeValue value) {
+        String text = Objects.requireNonNullElseGet(
+                of(value, SqlType.of(value.type()), ValueForm.NONE, Arguments.NONE::timeZone), () -> Jsonb.text(value));
+        return BARE_FIELD.matcher(text).matches()
+                ? text
+                : '"' + text.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
+    }
+
     private static String floating(BigDecimal exact, boolean isReal) {
-        BigDecimal number = TypeBounds.floating(exact, isReal).stripTrailingZeros();
+        BigDecimal number = TypeBounds.shortest(isReal ? exact.floatValue() : exact.doubleValue(), isReal)
+                .stripTrailingZeros();
         int exponent = number.precision() - number.scale() - 1;
         return exponent >= SMALLEST_PLAIN && exponent <= (isReal ? LARGEST_PLAIN_REAL : LARGEST_PLAIN)
                 ? number.toPlainString()

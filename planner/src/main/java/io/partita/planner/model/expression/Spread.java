@@ -64,7 +64,7 @@ public final class Spread {
     }
 
     /** The changed value of an operand, or its changed elements if it is spread; null if it is MISSING. */
-    static @Nullable AttributeValue map(
+    public static @Nullable AttributeValue map(
             Scalar operand, Row row, Arguments arguments, UnaryOperator<AttributeValue> change) {
         AttributeValue value = operand.evaluate(row, arguments);
         if (value == null) {

@@ -1,6 +1,6 @@
 package io.partita.planner.model.expression;
 
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
 import java.time.DateTimeException;
@@ -46,7 +46,7 @@ public final class StoredTimeText {
         try {
             return TemporalParser.parse(text);
         } catch (DateTimeException noDate) {
-            throw Conversions.invalid(text, type);
+            throw Conversions.invalid(text, type).inPostgresql(TemporalParser.stateOf(noDate));
         }
     }
 
@@ -113,8 +113,7 @@ public final class StoredTimeText {
     private static Temporal requireYear(Temporal temporal) {
         int year = temporal.get(ChronoField.YEAR);
         if (year < 0 || year > LAST_YEAR) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE, "a date of the year " + year + " is beyond 0000 to 9999");
+            throw PostgresqlState.TIME_OUT_OF_RANGE.invalid("a date of the year " + year + " is beyond 0000 to 9999");
         }
         return temporal;
     }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.expression;
 
+import io.partita.planner.model.error.PostgresqlState;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -7,6 +8,7 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
 import java.time.temporal.Temporal;
 import org.jspecify.annotations.Nullable;
 
@@ -205,7 +207,14 @@ final class TemporalParser {
         }
     }
 
-    private static DateTimeException unreadable() {
-        return new DateTimeException("no date or time");
+    private DateTimeException unreadable() {
+        return new DateTimeParseException("no date or time", text, next);
+    }
+
+    /** Tells a text that has no form of a time from one with a field out of range, such as the 30th of February. */
+    static PostgresqlState stateOf(DateTimeException failure) {
+        return failure.getClass() == DateTimeException.class
+                ? PostgresqlState.TIME_OUT_OF_RANGE
+                : PostgresqlState.INVALID_TIME;
     }
 }

@@ -3,7 +3,7 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
 import io.partita.planner.model.interval.IntervalText;
@@ -232,7 +232,7 @@ public final class TimeValues {
             boolean isTimeOfDay = TemporalParser.parseBeginning(text) instanceof LocalTime;
             fits = type == SqlType.TIME || !isTimeOfDay;
         } catch (DateTimeException noTime) {
-            fits = false;
+            throw refused(ScalarText.of(AttributeValue.of(text)), type).inPostgresql(TemporalParser.stateOf(noTime));
         }
         if (!fits) {
             throw refused(ScalarText.of(AttributeValue.of(text)), type);
@@ -241,13 +241,11 @@ public final class TimeValues {
 
     private static QueryException refused(String shown, SqlType type) {
         if (type == SqlType.INTERVAL) {
-            return new QueryException(
-                    QueryErrorCode.INVALID_VALUE,
+            return PostgresqlState.INVALID_TIME.invalid(
                     shown + " is compared with an INTERVAL and is none; write it as '2 days 03:00:00'");
         }
         String cure = type == SqlType.TIME ? "'09:30:00'" : "'2024-05-17' or '2024-05-17 09:30:00'";
-        return new QueryException(
-                QueryErrorCode.INVALID_VALUE,
+        return PostgresqlState.INVALID_TIME.invalid(
                 shown + " is compared with a " + type.sqlName() + " and is none; write it as " + cure);
     }
 

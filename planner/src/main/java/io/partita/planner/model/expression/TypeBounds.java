@@ -1,5 +1,6 @@
 package io.partita.planner.model.expression;
 
+import com.fasterxml.jackson.core.io.NumberOutput;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
@@ -59,6 +60,17 @@ public final class TypeBounds {
                     QueryErrorCode.NUMBER_OUT_OF_RANGE, number.toPlainString() + " is too large, so it is no REAL");
         }
         return single ? new BigDecimal(Float.toString(nearest)) : BigDecimal.valueOf(number.doubleValue());
+    }
+
+    /** The fewest digits that name the nearest double, or float. Java 17 prints more for some, such as 2e23. */
+    public static BigDecimal shortest(double number, boolean single) {
+        if (!Double.isFinite(single ? (float) number : number) || (single && number != 0 && (float) number == 0)) {
+            throw new QueryException(
+                    QueryErrorCode.NUMBER_OUT_OF_RANGE,
+                    "the value is out of the range of " + (single ? "REAL" : "DOUBLE PRECISION"));
+        }
+        return new BigDecimal(
+                single ? NumberOutput.toString((float) number, true) : NumberOutput.toString(number, true));
     }
 
     /** The converted value of a CAST within the bounds that follow the name of the type. */

@@ -2,6 +2,7 @@ package io.partita.planner.model.expression;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.DeclaredType;
@@ -62,8 +63,7 @@ public enum TypedText implements ScalarFunction {
         }
         Matcher spelt = UUID_TEXT.matcher(text);
         if (!spelt.matches()) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE, "a UUID has 32 hexadecimal digits, such as '" + UUID_FORM + "'");
+            throw PostgresqlState.INVALID_TEXT.invalid("a UUID has 32 hexadecimal digits, such as '" + UUID_FORM + "'");
         }
         String digits = spelt.group(1).replace("-", "");
         return new java.util.UUID(
@@ -108,8 +108,7 @@ public enum TypedText implements ScalarFunction {
         int end = 0;
         for (Matcher escape = BYTE_ESCAPE.matcher(text); escape.find(); end = escape.end()) {
             if (escape.group().length() == 1) {
-                throw new QueryException(
-                        QueryErrorCode.INVALID_VALUE,
+                throw PostgresqlState.INVALID_TEXT.invalid(
                         "in a BYTEA, a backslash is doubled, or begins a byte from \\000 to \\377");
             }
             bytes.writeBytes(bytes(text.substring(end, escape.start())));

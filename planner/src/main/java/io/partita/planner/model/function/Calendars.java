@@ -1,6 +1,7 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.interval.Interval;
@@ -51,9 +52,10 @@ final class Calendars {
             return TimeFunctions.text(fields.get());
         } catch (DateTimeException impossible) {
             throw QueryException.of(
-                    QueryErrorCode.INVALID_VALUE,
-                    "there is no such date or time: " + impossible.getMessage(),
-                    impossible);
+                            QueryErrorCode.INVALID_VALUE,
+                            "there is no such date or time: " + impossible.getMessage(),
+                            impossible)
+                    .inPostgresql(PostgresqlState.TIME_OUT_OF_RANGE);
         }
     }
 

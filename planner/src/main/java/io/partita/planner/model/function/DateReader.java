@@ -1,6 +1,7 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.TimePrecision;
@@ -209,7 +210,8 @@ final class DateReader {
     private QueryException unfit(@Nullable DateTimeException cause) {
         String message = "'" + text + "' is no date or time of the pattern '" + pattern + "'";
         return cause == null
-                ? new QueryException(QueryErrorCode.INVALID_VALUE, message)
-                : QueryException.of(QueryErrorCode.INVALID_VALUE, message, cause);
+                ? PostgresqlState.INVALID_TIME.invalid(message)
+                : QueryException.of(QueryErrorCode.INVALID_VALUE, message, cause)
+                        .inPostgresql(PostgresqlState.TIME_OUT_OF_RANGE);
     }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BinaryValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ScalarText;
@@ -56,7 +57,7 @@ final class JsonConstructors {
 
     static AttributeValue ofArrays(Inputs in) {
         if (in.has(1) && in.elements(0).size() != in.elements(1).size()) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, "JSONB_OBJECT takes as many values as keys");
+            throw PostgresqlState.ARRAY_DIMENSIONS.invalid("JSONB_OBJECT takes as many values as keys");
         }
         List<AttributeValue> pairs = in.has(1) ? ArrayFunctions.zipped(in) : in.elements(0);
         return object(

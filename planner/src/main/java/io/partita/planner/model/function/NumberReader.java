@@ -1,6 +1,7 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arithmetic;
@@ -34,7 +35,8 @@ final class NumberReader {
         try {
             return Arithmetic.number(new BigDecimal(digits));
         } catch (NumberFormatException noNumber) {
-            throw QueryException.of(QueryErrorCode.INVALID_VALUE, "'" + text + "' is no NUMBER", noNumber);
+            throw QueryException.of(QueryErrorCode.INVALID_VALUE, "'" + text + "' is no NUMBER", noNumber)
+                    .inPostgresql(PostgresqlState.INVALID_TEXT);
         }
     }
 

@@ -12,12 +12,14 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.TextLength;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Regular expressions, in the syntax of <a href="https://github.com/google/re2/wiki/Syntax">RE2</a>: it has no
- * backreferences, and its time is linear in the length of the text whatever the pattern.
+ * backreferences, and its time is linear in the length of the text whatever the pattern. The dialect postgresql has {@link AdvancedPattern}s.
  */
 final class Patterns {
     private static final int LONGEST = 5_000;
@@ -27,19 +29,25 @@ final class Patterns {
     private static final Cache<Key, Pattern> COMPILED =
             Caffeine.newBuilder().maximumSize(256).executor(Runnable::run).build();
 
+    private static final Cache<List<String>, Function<StoppableText, Search>> ADVANCED =
+            Caffeine.newBuilder().maximumSize(256).executor(Runnable::run).build();
+
     private record Key(String pattern, int flags) {}
 
     private Patterns() {}
 
     static AttributeValue like(Inputs in) {
-        return AttributeValue.of(matcher(in, in.text(2, "")).find());
+        return AttributeValue.of(search(in, in.text(2, "")).find());
     }
 
     /** Replaces the first match, or each with the flag g; {@code \1} or {@code $1} in the other text is the first group. */
     static AttributeValue replace(Inputs in) {
         String flags = in.text(3, "");
         boolean isRepeated = flags.indexOf('g') >= 0;
-        Matcher matcher = matcher(in, flags.replace("g", ""));
+        if (in.text(1).startsWith(AdvancedPattern.MARK)) {
+            return replace(search(in, flags.replace("g", "")), in.text(0), in.text(2), isRepeated);
+        }
+        Matcher matcher = re2(in, in.text(1), flags.replace("g", ""));
         String replacement = replacement(in.text(2), matcher.groupCount());
         StringBuffer replaced = new StringBuffer();
         try {
@@ -54,6 +62,29 @@ final class Patterns {
                     QueryErrorCode.INVALID_VALUE, "the pattern has no such group: " + in.text(2), noGroup);
         }
         return CodePoints.of(matcher.appendTail(replaced).toString());
+    }
+
+    /** Replaces as PostgreSQL does, for which a dollar sign and an unknown escape are plain text. */
+    private static AttributeValue replace(Search search, String text, String other, boolean isRepeated) {
+        StringBuilder replaced = new StringBuilder();
+        int copied = 0;
+        for (boolean isWanted = true; isWanted && search.find(); isWanted = isRepeated) {
+            replaced.append(text, copied, search.start());
+            for (int i = 0; i < other.length(); i++) {
+                int group = other.charAt(i) == '\\' && i + 1 < other.length()
+                        ? "&123456789".indexOf(other.charAt(i + 1))
+                        : -1;
+                if (group < 0) {
+                    replaced.append(other.charAt(i));
+                } else if (group <= search.groupCount()) {
+                    replaced.append(Objects.requireNonNullElse(search.group(group), ""));
+                }
+                i += group >= 0 || other.startsWith("\\\\", i) ? 1 : 0;
+                TextLength.require(replaced.length());
+            }
+            copied = search.end();
+        }
+        return CodePoints.of(replaced.append(text, copied, text.length()).toString());
     }
 
     /** Translates the references {@code \1} to {@code \9} and {@code \&} into the notation of the matcher. */
@@ -80,24 +111,24 @@ final class Patterns {
     }
 
     static AttributeValue first(Inputs in) {
-        Matcher matcher = matcher(in, "");
-        return matcher.find() ? AttributeValue.of(matcher.group()) : AttributeValue.nullValue();
+        Search matcher = search(in, "");
+        return matcher.find() ? AttributeValue.of(matcher.group(0)) : AttributeValue.nullValue();
     }
 
     /** What the first group of the pattern finds, or all of it if it has none. */
     static AttributeValue part(Inputs in) {
-        Matcher matcher = matcher(in, "");
+        Search matcher = search(in, "");
         String part = matcher.find() ? matcher.group(Math.min(matcher.groupCount(), 1)) : null;
         return part == null ? AttributeValue.nullValue() : AttributeValue.of(part);
     }
 
     static AttributeValue groups(Inputs in) {
-        Matcher matcher = matcher(in, in.text(2, ""));
+        Search matcher = search(in, in.text(2, ""));
         return matcher.find() ? groups(matcher) : AttributeValue.nullValue();
     }
 
     /** A pattern without groups has the whole match as its one. */
-    private static AttributeValue groups(Matcher match) {
+    private static AttributeValue groups(Search match) {
         return AttributeValue.of(IntStream.rangeClosed(Math.min(1, match.groupCount()), match.groupCount())
                 .mapToObj(match::group)
                 .map(group -> group == null ? AttributeValue.nullValue() : AttributeValue.of(group))
@@ -107,7 +138,7 @@ final class Patterns {
     /** The groups of the first match, or of each with the flag g. */
     static AttributeValue matches(Inputs in) {
         String flags = in.text(2, "");
-        Matcher matcher = matcher(in, flags.replace("g", ""));
+        Search matcher = search(in, flags.replace("g", ""));
         List<AttributeValue> all = new ArrayList<>();
         for (long size = 0; (all.isEmpty() || flags.contains("g")) && matcher.find(); all.add(groups(matcher))) {
             size += (matcher.groupCount() + 1L) * (matcher.end() - matcher.start() + 1);
@@ -121,7 +152,7 @@ final class Patterns {
         String text = in.text(0);
         List<AttributeValue> pieces = new ArrayList<>();
         int begin = 0;
-        for (Matcher matcher = matcher(in, in.text(2, "")); matcher.find(); ) {
+        for (Search matcher = search(in, in.text(2, "")); matcher.find(); ) {
             if (matcher.start() < text.length() && matcher.end() > begin) {
                 pieces.add(AttributeValue.of(text.substring(begin, matcher.start())));
                 begin = matcher.end();
@@ -154,14 +185,21 @@ final class Patterns {
                         default -> String.valueOf(sign);
                     });
         }
-        return AttributeValue.of(matcher(in, pattern.toString(), "s").matches());
+        return AttributeValue.of(re2(in, pattern.toString(), "s").matches());
     }
 
-    private static Matcher matcher(Inputs in, String flags) {
-        return matcher(in, in.text(1), flags);
+    private static Search search(Inputs in, String flags) {
+        String pattern = in.text(1);
+        if (!pattern.startsWith(AdvancedPattern.MARK)) {
+            return Search.of(re2(in, pattern, flags));
+        }
+        StoppableText text =
+                new StoppableText(in.text(0), size(in, pattern.substring(AdvancedPattern.MARK.length())), in);
+        return ADVANCED.get(List.of(pattern, flags), key -> AdvancedPattern.compile(pattern, flags))
+                .apply(text);
     }
 
-    private static Matcher matcher(Inputs in, String pattern, String flags) {
+    private static long size(Inputs in, String pattern) {
         String text = in.text(0);
         long size = pattern.length() > LONGEST ? pattern.length() : PatternSize.of(pattern);
         if (size > LONGEST || size * text.length() > MOST_STEPS) {
@@ -170,6 +208,12 @@ final class Patterns {
                     "a regular expression of the size " + size + " is too large for a text of " + text.length()
                             + " characters; " + LONGEST + " at most, and " + MOST_STEPS + " for both multiplied");
         }
+        return size;
+    }
+
+    private static Matcher re2(Inputs in, String pattern, String flags) {
+        String text = in.text(0);
+        long size = size(in, pattern);
         return COMPILED.get(new Key(pattern, flags(flags)), Patterns::compile)
                 .matcher(size * text.length() < Arguments.LONG_WORK ? text : new StoppableText(text, size, in));
     }

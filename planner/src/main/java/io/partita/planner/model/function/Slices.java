@@ -3,6 +3,7 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.expression.TextSearch;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 
@@ -101,7 +102,7 @@ final class Slices {
 
     private static void requireLength(String function, long length) {
         if (length < 0) {
-            throw new QueryException(QueryErrorCode.INVALID_VALUE, function + " needs a length that is not negative");
+            throw PostgresqlState.NEGATIVE_LENGTH.invalid(function + " needs a length that is not negative");
         }
     }
 }

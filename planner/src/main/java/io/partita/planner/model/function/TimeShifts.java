@@ -1,6 +1,7 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.StoredTimeText;
@@ -99,8 +100,8 @@ final class TimeShifts {
     }
 
     private static QueryException beyond(String distance) {
-        return new QueryException(
-                QueryErrorCode.INVALID_VALUE, distance + " is further than dates go, from the year 0000 to 9999");
+        return PostgresqlState.TIME_OUT_OF_RANGE.invalid(
+                distance + " is further than dates go, from the year 0000 to 9999");
     }
 
     static AttributeValue truncated(Inputs in) {

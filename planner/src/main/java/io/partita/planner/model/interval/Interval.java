@@ -2,6 +2,7 @@ package io.partita.planner.model.interval;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
@@ -30,8 +31,7 @@ public record Interval(BigDecimal months, BigDecimal days, BigDecimal seconds) {
 
     public Interval {
         if (months.abs().max(days.abs()).max(seconds.abs()).compareTo(MAX_FIELD) >= 0) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE,
+            throw PostgresqlState.TIME_OUT_OF_RANGE.invalid(
                     "the interval is too long; its months, days and seconds have at most 20 digits");
         }
         months = months.setScale(0, RoundingMode.HALF_EVEN);

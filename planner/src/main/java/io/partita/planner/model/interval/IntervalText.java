@@ -1,6 +1,6 @@
 package io.partita.planner.model.interval;
 
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -30,11 +30,9 @@ public final class IntervalText {
     public static Interval parse(String text) {
         Interval interval = tryParse(text);
         if (interval == null) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_VALUE,
-                    "'" + (text.length() > 60 ? text.substring(0, 60) + "…" : text)
-                            + "' is not an interval; write numbers with units from years to microseconds,"
-                            + " such as '1 month 2 days' or '1 day 02:30'");
+            throw PostgresqlState.INVALID_TIME.invalid("'" + (text.length() > 60 ? text.substring(0, 60) + "…" : text)
+                    + "' is not an interval; write numbers with units from years to microseconds,"
+                    + " such as '1 month 2 days' or '1 day 02:30'");
         }
         return interval;
     }

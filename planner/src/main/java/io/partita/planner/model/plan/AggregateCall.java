@@ -24,4 +24,9 @@ public record AggregateCall(
         operands = List.copyOf(operands);
         order = List.copyOf(order);
     }
+
+    /** The interval that a group shows, whose key is the length of its intervals. */
+    public static AggregateCall oneOf(Scalar interval) {
+        return new AggregateCall(AggregateFunction.INTERVAL_MIN, List.of(interval), false, null, List.of());
+    }
 }

@@ -163,8 +163,9 @@ public sealed interface Plan {
      *
      * @param before as the statement has read it; null for a new one
      * @param after null for DROP
+     * @param statement its text, by which it can be repeated
      */
-    record ChangingType(@Nullable UserType before, @Nullable UserType after) implements Defining {}
+    record ChangingType(@Nullable UserType before, @Nullable UserType after, String statement) implements Defining {}
 
     /** CREATE SEQUENCE. */
     record CreatingSequence(Sequence sequence, boolean ifNotExists) implements Defining {}

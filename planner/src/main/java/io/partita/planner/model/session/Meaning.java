@@ -4,27 +4,27 @@ package io.partita.planner.model.session;
 public enum Meaning {
     /** What Partita leaves out is refused with 0AP02, and not as a mistake in the statement. */
     UNSUPPORTED_STATE,
+    /** Malformed text and other wrong values have the SQLSTATEs of PostgreSQL. */
+    POSTGRESQL_STATES,
     /** A table may have several SERIAL columns, and ALTER TABLE renames sequences, views and indexes too.
      * An index on JSON, and INITIALLY DEFERRED on a unique constraint, only warn. */
     WIDER_DEFINITIONS,
-    /** The quotient of whole numbers is cut to a whole number. */
-    WHOLE_DIVISION,
-    /** A sum or product of whole numbers fails beyond the range of their type. */
-    INTEGER_OVERFLOW,
+    /** A number computes as its type does: whole ones divide to whole ones and overflow, floating-point ones are binary, and quotients have a scale. */
+    TYPED_NUMBERS,
     /** A date that is shifted by an interval, or truncated, is a timestamp. */
     DATES_WIDEN,
-    /** The offset in a literal for a date or a local time is ignored. */
-    LOCAL_LITERALS,
-    /** A cast to UUID checks its text, and a literal that stands for a label is checked even if no row takes it. */
-    CHECKED_TEXT,
+    /** Times have microseconds, a local one ignores an offset, and zones have the signs of POSIX. Intervals overflow, and are equal by their length. */
+    POSTGRESQL_TIMES,
+    /** Text has to fit the type that it is read as, even if no row takes it. Values of unrelated types are neither compared nor cast. */
+    STRICT_TYPES,
     /** NOW() is the start of the transaction, and CLOCK_TIMESTAMP() reads the clock. */
     TRANSACTION_TIME,
     /** A star has the columns of USING first, and in RETURNING those of all tables. A list of names may leave out the last columns. */
     COLUMN_LISTS,
-    /** An upsert fails if two of its rows meet the same row. */
-    UPSERT_ONCE,
-    /** A backslash escapes in LIKE unless ESCAPE names another character. */
-    LIKE_BACKSLASH,
+    /** An upsert names its target, and fails if two of its rows meet the same row. NULL draws no number for an identity column. */
+    STRICT_INSERTS,
+    /** A backslash escapes in LIKE unless ESCAPE names another character, and regular expressions are PostgreSQL's. */
+    POSTGRESQL_PATTERNS,
     /** The first element of an array has the number 1. */
     ARRAYS_FROM_ONE,
     /** The elements of an array have its declared type. */

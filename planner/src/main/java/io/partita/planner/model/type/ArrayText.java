@@ -3,7 +3,7 @@ package io.partita.planner.model.type;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,8 +123,7 @@ public final class ArrayText {
     }
 
     private QueryException malformed(String reason) {
-        return new QueryException(
-                QueryErrorCode.INVALID_VALUE, "not an array at character " + (at + 1) + ": " + reason);
+        return PostgresqlState.INVALID_TEXT.invalid("not an array at character " + (at + 1) + ": " + reason);
     }
 
     /** The text of an element, with quotes where it needs them. */

@@ -84,9 +84,9 @@ public record ColumnDescription(
                         label, type, table, attribute, isSampled, members, source, isRequired, origin, other);
     }
 
-    /** The same with the type INTEGER or BIGINT, if it is a computed whole number. */
+    /** The same with the type INTEGER, BIGINT or DOUBLE, if it is such a computed number. */
     public ColumnDescription inItsForm() {
-        return type == SqlType.NUMBER && form.isWhole()
+        return type == SqlType.NUMBER && (form.isWhole() || form.isFloating())
                 ? new ColumnDescription(
                         label, form.type(), table, attribute, isSampled, members, source, isRequired, origin, form)
                 : this;

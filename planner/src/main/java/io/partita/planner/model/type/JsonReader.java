@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.io.IOException;
@@ -103,6 +104,6 @@ final class JsonReader {
     private static QueryException refused(String reason, @Nullable JsonLocation location) {
         String place =
                 location == null ? "" : " at line " + location.getLineNr() + ", column " + location.getColumnNr();
-        return new QueryException(QueryErrorCode.INVALID_VALUE, "not JSON" + place + ": " + reason);
+        return PostgresqlState.INVALID_TEXT.invalid("not JSON" + place + ": " + reason);
     }
 }

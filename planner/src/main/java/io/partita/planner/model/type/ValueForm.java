@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * What PostgreSQL's types say of a value, and its stored form does not: that a number is a whole one, its scale, the length of a CHAR(n), or an enum.
  *
- * @param type INTEGER, BIGINT, NUMBER, STRING, or DOUBLE for a REAL; ANY if nothing is known
- * @param size the fewest digits after the point, or characters
+ * @param type INTEGER, BIGINT, NUMBER, STRING, or DOUBLE; ANY if nothing is known
+ * @param size the fewest digits after the point, or characters; the bytes of a SMALLINT or a REAL
  * @param enumType of the value or of its elements, or null
  * @param element the type of the elements of a SQL array, which the other components then describe; null for any other value
  * @param catalog the type of the catalog that it has, or null
@@ -23,7 +23,9 @@ public record ValueForm(
     public static final ValueForm INTEGER = new ValueForm(SqlType.INTEGER, 0);
     public static final ValueForm BIGINT = new ValueForm(SqlType.BIGINT, 0);
 
-    public static final ValueForm REAL = new ValueForm(SqlType.DOUBLE, 0);
+    public static final ValueForm SMALLINT = new ValueForm(SqlType.INTEGER, Short.BYTES);
+    public static final ValueForm REAL = new ValueForm(SqlType.DOUBLE, Float.BYTES);
+    public static final ValueForm DOUBLE = new ValueForm(SqlType.DOUBLE, 0);
 
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
@@ -64,7 +66,9 @@ public record ValueForm(
 
     /** The form that a type has without a declaration. */
     public static ValueForm of(SqlType type) {
-        return type == SqlType.INTEGER ? INTEGER : type == SqlType.BIGINT ? BIGINT : NONE;
+        return type == SqlType.INTEGER
+                ? INTEGER
+                : type == SqlType.BIGINT ? BIGINT : type == SqlType.DOUBLE ? DOUBLE : NONE;
     }
 
     /** The form of a declared column. */
@@ -77,6 +81,8 @@ public record ValueForm(
         }
         if (type == SqlType.DOUBLE) {
             return declaration.equals("REAL") || declaration.equals("FLOAT4") ? REAL : NONE;
+        } else if (type == SqlType.INTEGER) {
+            return IntegerRange.of(declaration) == IntegerRange.SMALLINT ? SMALLINT : NONE;
         } else if (type != SqlType.NUMBER && !(type == SqlType.STRING && declaration.startsWith("CHAR"))) {
             return NONE;
         }
@@ -98,6 +104,15 @@ public record ValueForm(
         return type == SqlType.INTEGER || type == SqlType.BIGINT;
     }
 
+    public boolean isFloating() {
+        return type == SqlType.DOUBLE && element == null;
+    }
+
+    /** The fewest digits after the point. */
+    public int scale() {
+        return type == SqlType.NUMBER ? size : 0;
+    }
+
     /** The form of a sum of this and another, or of a choice between them. */
     public ValueForm beside(ValueForm other) {
         if (equals(other)) {
@@ -107,13 +122,17 @@ public record ValueForm(
         } else if (enumType != null || other.enumType != null) {
             return equals(NONE) ? other : other.equals(NONE) ? this : NONE;
         } else if (isWhole() && other.isWhole()) {
-            return BIGINT;
+            return type == other.type ? of(type) : BIGINT;
+        } else if (isFloating() || other.isFloating()) {
+            return equals(DOUBLE) || other.equals(DOUBLE) ? DOUBLE : REAL;
         }
-        return type == SqlType.STRING || other.type == SqlType.STRING ? NONE : decimal(Math.max(size, other.size));
+        return type == SqlType.STRING || other.type == SqlType.STRING
+                ? NONE
+                : decimal(Math.max(scale(), other.scale()));
     }
 
     public ValueForm times(ValueForm other) {
-        return isWhole() && other.isWhole() ? beside(other) : decimal(size + other.size);
+        return isWhole() && other.isWhole() ? beside(other) : decimal(scale() + other.scale());
     }
 
     /** The number with at least the digits of this form. It is never rounded. */

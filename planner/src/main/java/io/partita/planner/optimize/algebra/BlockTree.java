@@ -5,6 +5,7 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.BoundRelation.Grouping;
 import io.partita.planner.bind.bound.BoundRelation.WindowGroup;
+import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Coercion;
@@ -104,6 +105,9 @@ final class BlockTree {
                 if (read(keys.get(i)) instanceof Scalar.Column column
                         && block.fields().get(column.index()).equals(field)) {
                     return i;
+                } else if (TimeComparison.unsorted(keys.get(i)) instanceof Scalar.Column interval
+                        && block.fields().get(interval.index()).equals(field)) {
+                    return keys.size() + block.grouping().calls().indexOf(AggregateCall.oneOf(interval));
                 }
             }
             throw new QueryException(

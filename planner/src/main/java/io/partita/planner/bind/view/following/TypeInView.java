@@ -40,12 +40,14 @@ public final class TypeInView {
             Pattern.compile("(?i)COALESCE|NULLIF|GREATEST|LEAST|LAG|LEAD|JSONB_CONTAIN.*|ARRAY_(?!TO_|JOIN).*");
 
     private final UserType type;
+    private final View view;
     private final Binding binding;
     private final TextEdits edits;
     private final Map<Expression, ValueForm> forms = new HashMap<>();
 
     public TypeInView(UserType type, View view, Binding statement) {
         this.type = type;
+        this.view = view;
         this.edits = new TextEdits(view.query());
         this.binding = new Binding(
                 "",
@@ -62,6 +64,15 @@ public final class TypeInView {
             // A view that cannot be read stays as it is.
             forms.clear();
         }
+    }
+
+    public View view() {
+        return view;
+    }
+
+    /** How many views it reads, also through others. That is more than each of them reads. */
+    public int viewsRead() {
+        return binding.views().opened().size();
     }
 
     /** The text of the view after the type has got another name. */

@@ -77,7 +77,7 @@ class LimitsTest {
 
     @Test
     void aChainOfOperatorsThatIsTooLong() throws Exception {
-        refused(() -> database.execute("SELECT 1" + " + 1".repeat(5_000)), "42601", "operators");
+        refused(() -> database.execute("SELECT 1" + " * 1".repeat(5_000)), "42601", "operators");
         String chain = "1" + " + 1".repeat(200);
         try (Statement statement = connection.createStatement();
                 var rows = statement.executeQuery("SELECT " + chain)) {

@@ -64,6 +64,10 @@ final class Databases implements AutoCloseable {
         }
     }
 
+    boolean isInPostgresql() {
+        return dialect.equals("postgresql");
+    }
+
     Connection ours() {
         return ours;
     }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What PostgreSQL gives on purpose otherwise: the rows of the table "Differences from PostgreSQL" in {@code docs/sql.md},
- * by their first cells. Where nothing is said, the generator keeps away from it.
+ * Where the dialect sql differs on purpose: the rows of the table "Differences from PostgreSQL" in {@code docs/sql.md},
+ * by their first cells. Where nothing is said, the generator keeps away from it. The dialect postgresql has {@link DialectDifference}.
  */
 enum KnownDifference {
     /** Divisors are decimals. */

@@ -25,4 +25,21 @@ class KnownDifferenceTest {
 
         assertThat(rows).isEqualTo(KnownDifference.titles());
     }
+
+    /** Waiting takes two connections, as in ExplicitLocksTest. PostgreSQL leaves an open order undefined. Partita lacks the type MONEY. */
+    @Test
+    void theDialectPostgresqlIsAskedAboutEachDifference() {
+        assertThat(KnownDifference.values())
+                .filteredOn(subject -> RandomValues.forms(subject).isEmpty())
+                .containsExactly(
+                        KnownDifference.WAITING_TRANSACTIONS, KnownDifference.MONEY, KnownDifference.OPEN_ORDER);
+    }
+
+    @Test
+    void theManualNamesTheLimitOfEachRemainingDifference() throws IOException {
+        String page = Files.readString(PAGE.resolveSibling("postgresql.md"));
+
+        assertThat(DialectDifference.values())
+                .allMatch(difference -> page.contains("| " + difference.limit.title + " |"));
+    }
 }

@@ -13,22 +13,23 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 
-/** As {@link PostgreSqlTest}, in the dialect {@code postgresql}. JSON, arrays and enums must have PostgreSQL's very text. */
+/** As {@link PostgreSqlTest}, in the dialect {@code postgresql}. Values must have PostgreSQL's very text, and refusals its SQLSTATE, but for a {@link DialectDifference}. */
 @Tag("postgresql")
 class PostgreSqlDialectTest {
     private static final long SEEDS = Long.getLong("differential.seeds", 20);
     private static final int EACH = Integer.getInteger("differential.queries", 100);
-    private static final String REFUSED = "refused: ";
 
     private static PostgreSql server;
     private static RandomStatements statements;
@@ -52,53 +53,80 @@ class PostgreSqlDialectTest {
 
     @TestFactory
     Stream<DynamicTest> documents() {
-        return Seeds.orElse(LongStream.rangeClosed(1, SEEDS))
-                .mapToObj(seed -> dynamicTest("seed " + seed, () -> compare(seed)));
+        return forEachSeed(choices -> {
+            RandomDocuments random = new RandomDocuments(choices);
+            compare(
+                    Stream.concat(
+                                    RandomDocuments.SCHEMA.stream(),
+                                    IntStream.range(0, 5).mapToObj(random::insert))
+                            .toList(),
+                    Stream.generate(random::statement)
+                            .limit(EACH)
+                            .map(text -> new RandomValues.Script(
+                                    text.startsWith("SELECT") ? text : text + "; " + RandomDocuments.ALL_ROWS,
+                                    Set.of(DialectDifference.UNNEEDED_OPERAND)))
+                            .toList());
+        });
     }
 
-    private static void compare(long seed) throws SQLException {
-        RandomDocuments random = new RandomDocuments(Choices.of(seed));
-        List<String> rows = IntStream.range(0, 5).mapToObj(random::insert).toList();
+    @TestFactory
+    Stream<DynamicTest> typedValues() {
+        return forEachSeed(choices -> {
+            RandomValues random = new RandomValues(choices);
+            compare(random.schema(), random.scripts());
+        });
+    }
+
+    private static Stream<DynamicTest> forEachSeed(ThrowingConsumer<Choices> test) {
+        return Seeds.orElse(LongStream.rangeClosed(1, SEEDS))
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> test.accept(Choices.of(seed))));
+    }
+
+    private static void compare(List<String> schema, List<RandomValues.Script> scripts) throws SQLException {
         try (Connection reference = server.connect();
                 Connection ours = DriverManager.getConnection("jdbc:partita:mem:?dialect=postgresql")) {
             for (Connection connection : List.of(reference, ours)) {
-                Databases.execute(connection, RandomDocuments.SCHEMA);
-                Databases.execute(connection, rows);
+                Databases.execute(connection, schema);
                 connection.setAutoCommit(false);
             }
-            SoftAssertions all = new SoftAssertions();
-            int judged = 0;
-            for (int i = 0; i < EACH; i++) {
-                String text = random.statement();
-                String expected = answer(reference, text);
-                String actual = answer(ours, text);
-                // Whether JSON of the wrong kind is reached depends on the order of evaluation.
-                if (!expected.startsWith(REFUSED) && !actual.contains("test the value with JSONB_TYPEOF")) {
-                    judged++;
-                    all.assertThat(actual).as(text).isEqualTo(expected);
+            List<String> complaints = new ArrayList<>();
+            int refused = 0;
+            for (RandomValues.Script script : scripts) {
+                List<String> messages = new ArrayList<>();
+                String expected = answer(reference, script.text(), messages);
+                String actual = answer(ours, script.text(), messages);
+                refused += expected.startsWith("!") ? 1 : 0;
+                if (!actual.equals(expected)
+                        && script.allowed().stream().noneMatch(difference -> difference.explains(expected, actual))) {
+                    complaints.add(
+                            script.text() + "\n expected " + expected + "\n but got  " + actual + " " + messages);
                 }
             }
-            all.assertAll();
-            assertThat(judged).isGreaterThan(EACH * 3 / 4);
+
+            assertThat(complaints).isEmpty();
+            assertThat(refused).isLessThan(scripts.size() / 2);
         }
     }
 
-    private static String answer(Connection connection, String text) throws SQLException {
-        try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.execute(text)
-                        ? statement.getResultSet()
-                        : statement.executeQuery(RandomDocuments.ALL_ROWS)) {
-            List<String> values = new ArrayList<>();
-            while (rows.next()) {
-                for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
-                    values.add(Objects.requireNonNullElse(rows.getString(column), "NULL"));
+    /** The cells and the SQLSTATEs of the statements of one transaction, which is then rolled back. */
+    private static String answer(Connection connection, String script, List<String> messages) throws SQLException {
+        StringJoiner values = new StringJoiner(" | ");
+        for (String text : script.split("; ", -1)) {
+            try (Statement statement = connection.createStatement();
+                    ResultSet rows = statement.execute(text) ? statement.getResultSet() : null) {
+                List<String> cells = new ArrayList<>();
+                while (rows != null && rows.next()) {
+                    for (int column = 1; column <= rows.getMetaData().getColumnCount(); column++) {
+                        cells.add(Objects.requireNonNullElse(rows.getString(column), "NULL"));
+                    }
                 }
+                cells.forEach(values::add);
+            } catch (SQLException refused) {
+                values.add("!" + refused.getSQLState());
+                messages.add(refused.getMessage());
             }
-            return String.join(" | ", values);
-        } catch (SQLException refused) {
-            return REFUSED + refused.getMessage();
-        } finally {
-            connection.rollback();
         }
+        connection.rollback();
+        return values.toString();
     }
 }

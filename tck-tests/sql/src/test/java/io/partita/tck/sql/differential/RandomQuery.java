@@ -88,7 +88,7 @@ final class RandomQuery {
         List<Kind> kinds = kinds(4);
         Scope top = new Scope(List.of(), List.of(), choices.either(1, 0, 1, 2));
         if (choices.percent(12)) {
-            return RandomStatement.query(with + rounded(top), false, true);
+            return RandomStatement.query(with + rounded(top), false, !expressions.isInPostgresql());
         }
         String body = choices.percent(15) ? combined(kinds, top) : select(kinds, top);
         if (!choices.percent(30)) {

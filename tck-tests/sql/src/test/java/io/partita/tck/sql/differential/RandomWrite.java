@@ -97,7 +97,7 @@ final class RandomWrite {
         }
         List<Atom> both = new ArrayList<>(row.own());
         both.addAll(table.atoms("EXCLUDED"));
-        return " ON CONFLICT" + (isUnsaid ? RandomStatement.either("", key) : key) + " DO UPDATE SET "
-                + assignments(new Scope(both, List.of(), 0));
+        return " ON CONFLICT" + (isUnsaid && !expressions.isInPostgresql() ? RandomStatement.either("", key) : key)
+                + " DO UPDATE SET " + assignments(new Scope(both, List.of(), 0));
     }
 }

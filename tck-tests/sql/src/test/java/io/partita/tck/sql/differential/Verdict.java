@@ -16,6 +16,8 @@ record Verdict(Outcome kind, String complaint, String mark) {
     private static final Pattern DETAILS =
             Pattern.compile("\\d+|'[^']*'|\"[^\"]*\"|\\b\\w\\b|\\(.*|\n.*", Pattern.DOTALL);
 
+    private static final String TIMED_OUT = "57014";
+
     Verdict(Outcome kind, String complaint) {
         this(kind, complaint, "");
     }
@@ -39,7 +41,9 @@ record Verdict(Outcome kind, String complaint, String mark) {
         try {
             expected = Answer.ofReference(databases, statement);
         } catch (SQLException refused) {
-            return new Verdict(Outcome.NOT_JUDGED, "reference: " + refused.getMessage());
+            return databases.isInPostgresql() && !TIMED_OUT.equals(refused.getSQLState())
+                    ? compare(databases, statement, refused)
+                    : new Verdict(Outcome.NOT_JUDGED, "reference: " + refused.getMessage());
         }
         Verdict verdict = compare(databases, statement, statement.ours(), expected);
         boolean hinted = !statement.forced().equals(statement.ours());
@@ -59,11 +63,24 @@ record Verdict(Outcome kind, String complaint, String mark) {
                     ? new Verdict(Outcome.SAME, "")
                     : new Verdict(Outcome.OTHER_ROWS, text + "\nexpected " + expected + "\nbut got " + actual);
         } catch (SQLException refused) {
-            return KnownDifferences.isKnown(refused)
+            return KnownDifferences.isKnown(refused) && !databases.isInPostgresql()
                     ? new Verdict(Outcome.NOT_JUDGED, String.valueOf(refused.getMessage()))
                     : error(text, refused);
         } catch (RuntimeException | AssertionError broken) {
             return error(text, broken);
+        }
+    }
+
+    private static Verdict compare(Databases databases, RandomStatement statement, SQLException expected) {
+        try {
+            return new Verdict(
+                    Outcome.ERROR,
+                    "expected " + expected + "\nbut got " + Answer.ofOurs(databases, statement, statement.ours()),
+                    expected.getSQLState());
+        } catch (SQLException refused) {
+            return expected.getSQLState().equals(refused.getSQLState())
+                    ? new Verdict(Outcome.SAME, "")
+                    : error(statement.ours() + "\nexpected " + expected, refused);
         }
     }
 

@@ -13,6 +13,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -241,5 +243,40 @@ class PostgresqlConnectionTest {
         assertThatThrownBy(() -> statement.execute("COMMIT")).isInstanceOf(SQLException.class);
 
         assertThat(ids()).containsExactly("1");
+    }
+
+    @Test
+    void malformedTextHasTheStateOfPostgresql() throws SQLException {
+        statement.execute("CREATE TABLE tokens (u UUID PRIMARY KEY)");
+        statement.execute("DELETE FROM tokens WHERE u = '123e4567-e89b-42d3-a456-426614174000'");
+
+        refused("22P02", () -> statement.execute("DELETE FROM tokens WHERE u = 'bad'"));
+        refused("22P02", () -> connection.prepareStatement("SELECT 'bad'::uuid").execute());
+        refused("22008", () -> statement.execute("INSERT INTO notes (id, seen) VALUES (1, '2024-02-30')"));
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO tokens VALUES (?)")) {
+            insert.setString(1, "bad");
+            insert.addBatch();
+            refused("22P02", insert::executeBatch);
+        }
+    }
+
+    @Test
+    void aParameterFindsWhatItHasStored() throws SQLException {
+        statement.execute("CREATE TABLE readings (z TIMESTAMPTZ, s TIMESTAMP, r REAL, c CHAR(2), PRIMARY KEY (z, s))");
+        List<Object> values = List.of(
+                OffsetDateTime.parse("2024-05-17T09:30:00.123456789+02:00"),
+                LocalDateTime.parse("2024-05-17T09:30:00.9999995"),
+                0.1f,
+                "");
+        for (String text : List.of(
+                "INSERT INTO readings VALUES (?, ?, ?, ?)",
+                "DELETE FROM readings WHERE z IN (?) AND s = ? AND r = ? AND c = ?")) {
+            try (PreparedStatement write = connection.prepareStatement(text)) {
+                for (int place = 0; place < values.size(); place++) {
+                    write.setObject(place + 1, values.get(place));
+                }
+                assertThat(write.executeUpdate()).as(text).isOne();
+            }
+        }
     }
 }

@@ -117,11 +117,17 @@ class PostgresqlTypesTest {
                 "SELECT n FROM visits WHERE d = '2024-05-17' AND s = '2024-05-17 09:30'",
                 "SELECT n FROM visits WHERE d IN ('2024-05-17', '2024-05-18') AND s > '2024-05-17 09:30'",
                 "SELECT n FROM visits WHERE d = '2024-05-17' AND s BETWEEN '2024-05-17' AND '2024-05-18' ORDER BY s",
-                "SELECT n FROM visits WHERE n = 1 AND s > '2024-01-01'"
+                "SELECT n FROM visits WHERE n = 1 AND s > '2024-01-01'",
+                "SELECT n FROM visits WHERE z > '2024-05-17 09:30'",
+                "SELECT n FROM visits WHERE r > 1.5",
+                "SELECT n FROM visits WHERE c = 'a'",
+                "SELECT n FROM visits WHERE u = '123e4567-e89b-42d3-a456-426614174000'"
             })
     void keysServeTimesAsInTheDialectSql(String query) throws SQLException {
-        run("CREATE TABLE visits (d DATE, s TIMESTAMP, n INT, PRIMARY KEY (d, s));"
-                + "CREATE INDEX late ON visits (n) WHERE s > '2024-01-01'");
+        run(
+                "CREATE TABLE visits (d DATE, s TIMESTAMP, n INT, z TIMESTAMPTZ, r REAL, c CHAR(2), u UUID, PRIMARY KEY (d, s));"
+                        + "CREATE INDEX ON visits (z); CREATE INDEX ON visits (r); CREATE INDEX ON visits (c); CREATE INDEX ON visits (u);"
+                        + "CREATE INDEX late ON visits (n) WHERE s > '2024-01-01'");
         try (Connection sql = DriverManager.getConnection(url + "?consistentReads=true")) {
             assertThat(plan(connection, query)).isEqualTo(plan(sql, query));
         }
@@ -157,5 +163,11 @@ class PostgresqlTypesTest {
                         run(
                                 "SELECT m FROM good; ALTER TYPE mood RENAME VALUE 'ok' TO 'fine'; SELECT m FROM good; SELECT m FROM late"))
                 .isEqualTo("ok, fine, fine");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"'a' ~ (repeat('(|)', 60) || '(?!)')", "repeat('ab', 200000) ~ '(a|b)*(?=c)'"})
+    void backtrackingIsBounded(String test) {
+        assertThatThrownBy(() -> run("SELECT " + test)).hasMessageContaining("too many steps");
     }
 }

@@ -76,7 +76,7 @@ class CopyTest {
             })
     void aFailedLoadLeavesNothing(String columns) throws SQLException {
         statement.execute("CREATE TABLE items (" + columns + ")");
-        Map.of("200\t1\n", "22P04", "200\t1\ta\tb\n", "22P04", "x\t1\ta\n", "22018", "1\t1\tm1\n", "23505")
+        Map.of("200\t1\n", "22P04", "200\t1\ta\tb\n", "22P04", "x\t1\ta\n", "22P02", "1\t1\tm1\n", "23505")
                 .forEach((broken, state) -> assertThatThrownBy(
                                 () -> load("COPY items FROM STDIN", lines() + broken + "300\t1\tlast\n"))
                         .hasMessageStartingWith("COPY items, line 151 ")

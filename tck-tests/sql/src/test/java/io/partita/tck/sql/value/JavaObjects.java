@@ -19,7 +19,7 @@ public final class JavaObjects {
             return Absent.NULL;
         } else if (object instanceof BigDecimal number) {
             return Literals.number(number);
-        } else if (object instanceof Integer || object instanceof Long) {
+        } else if (object instanceof Integer || object instanceof Long || object instanceof Double) {
             return Literals.number(new BigDecimal(object.toString()));
         } else if (object instanceof byte[] bytes) {
             return Bytes.of(bytes);

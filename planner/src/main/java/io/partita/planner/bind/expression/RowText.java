@@ -1,0 +1,117 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The name of a SQL table or a derived table is a map of its row. Where that becomes text, it is spelt as PostgreSQL's row: {@code (42,"a b",)}. */
+public record RowText(
+        ExpressionBinder expressions, @Nullable Scope scope) {
+    /** No statement can call it, because a written name has a position. */
+    private static final Identifier MARK = new Identifier("row", true, Position.NONE);
+
+    /** The query with text for the items that may be rows, or the same object if it has none. */
+    public static Query inResult(Query query, List<ColumnDescription> columns, Binding binding) {
+        if (!binding.has(Meaning.POSTGRESQL_TEXT) || !(query.body() instanceof Query.Select select)) {
+            return query;
+        }
+        List<Query.SelectItem> items = select.items().stream()
+                .map(item -> item instanceof Query.Output output ? marked(output, columns) : item)
+                .toList();
+        return items.equals(select.items())
+                ? query
+                : new Query(
+                        query.with(),
+                        query.recursive(),
+                        new Query.Select(
+                                select.hints(),
+                                select.distinct(),
+                                select.distinctOn(),
+                                items,
+                                select.value(),
+                                select.from(),
+                                select.where(),
+                                select.groupBy(),
+                                select.having(),
+                                select.windows(),
+                                select.qualify(),
+                                select.position()),
+                        query.orderBy(),
+                        query.limit(),
+                        query.offset(),
+                        query.withTies(),
+                        query.position());
+    }
+
+    private static Query.Output marked(Query.Output output, List<ColumnDescription> columns) {
+        if (!(output.expression() instanceof PathExpression path)
+                || !path.steps().isEmpty()) {
+            return output;
+        }
+        Identifier label = output.alias().orElse(path.root());
+        return columns.stream()
+                        .anyMatch(column -> column.type() == SqlType.MAP
+                                && column.attribute() == null
+                                && column.label().equalsIgnoreCase(label.text()))
+                ? new Query.Output(
+                        FunctionCall.of(MARK, List.of(path), path.position()), Optional.of(label), output.position())
+                : output;
+    }
+
+    static boolean is(FunctionCall call) {
+        return call.name().equals(MARK);
+    }
+
+    /** The text of a row. Any other value stays unchanged. */
+    Scalar of(Expression written, Scalar value) {
+        if (scope == null
+                || !expressions.binding().has(Meaning.POSTGRESQL_TEXT)
+                || !(written instanceof PathExpression path)
+                || !path.steps().isEmpty()) {
+            return value;
+        }
+        List<Scalar> fields = columns(path.root(), value)
+                .map(name -> expressions.bind(new PathExpression(
+                        path.root(), List.of(new Expression.NameStep(name, Position.NONE)), path.position())))
+                .map(field -> expressions.dialect().text(expressions.dialect().padded(field)))
+                .toList();
+        return fields.isEmpty()
+                ? value
+                : new Scalar.Call(
+                        DialectFunction.ROW_TEXT,
+                        Stream.concat(Stream.of(value), fields.stream()).toList());
+    }
+
+    private Stream<Identifier> columns(Identifier name, Scalar value) {
+        SqlTable table = scope.tableCalled(name);
+        Stream<String> names = Stream.empty();
+        if (table != null && table.isSqlTable()) {
+            names = table.columns().stream().map(Column::name);
+        } else if (value instanceof Scalar.Call row && row.function() == ScalarFunctions.MAP) {
+            names = IntStream.range(0, row.operands().size() / 2)
+                    .mapToObj(entry -> row.operands().get(2 * entry))
+                    .filter(Scalar.Constant.class::isInstance)
+                    .map(Conversions::name)
+                    .filter(column -> scope.hasColumn(name, new Identifier(column, true, name.position())));
+        }
+        return names.map(column -> new Identifier(column, true, name.position()));
+    }
+}

@@ -1,0 +1,247 @@
+package io.partita.planner.bind.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.planner.model.dialect.DecimalOperator;
+import io.partita.planner.model.dialect.FloatConversion;
+import io.partita.planner.model.dialect.FloatOperator;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.RankingFunction;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.IntegerRange;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Chooses whole, decimal or binary arithmetic by the types of the operands, as PostgreSQL does. In other dialects, each method returns its scalar. */
+public record TypedNumbers(ExpressionBinder expressions) {
+    private static final Scalar ONE = constant(1);
+
+    private boolean applies() {
+        return expressions.binding().has(Meaning.TYPED_NUMBERS);
+    }
+
+    private ValueForm form(Scalar value) {
+        return expressions.types().forms().of(value);
+    }
+
+    /** The operation that stands for an operator or a function of exact numbers. */
+    Scalar typed(Scalar exact) {
+        if (!applies() || !(exact instanceof Scalar.Call call)) {
+            return exact;
+        }
+        List<Scalar> operands = call.operands();
+        String name = call.function() instanceof ScalarFunctions operator
+                ? operator.name()
+                : call.function().symbol();
+        return switch (name) {
+            case "PLUS", "MINUS", "TIMES", "DIVIDE" -> arithmetic(call, FloatOperator.valueOf(name));
+            case "NEGATE", "ABS" -> inRange(call);
+            case "SHIFT_LEFT", "SHIFT_RIGHT" ->
+                form(call).equals(ValueForm.INTEGER)
+                        ? new Scalar.Call(DialectFunction.valueOf("INTEGER_" + name), operands)
+                        : call;
+            case "SQRT", "EXP", "LN", "POWER" ->
+                takesDoubles(operands)
+                        ? ofDoubles(FloatOperator.valueOf(name), operands)
+                        : decimal(DecimalOperator.valueOf(name), operands);
+            case "LOG", "LOG10" -> logarithm(operands);
+            case "ROUND" ->
+                operands.size() == 1 && takesDoubles(operands)
+                        ? FloatConversion.TO_DOUBLE.of(ofDoubles(FloatConversion.TO_WHOLE, operands))
+                        : call;
+            case "SIGN", "CEILING", "FLOOR", "TRUNCATE" ->
+                operands.size() == 1 && takesDoubles(operands) ? asDouble(ofDoubles(call.function(), operands)) : call;
+            case "CBRT", "SIN", "COS", "TAN", "COT", "ASIN", "ACOS", "ATAN", "ATAN2", "DEGREES", "RADIANS", "PI" ->
+                asDouble(ofDoubles(call.function(), operands));
+            default -> call;
+        };
+    }
+
+    private Scalar arithmetic(Scalar.Call call, FloatOperator floating) {
+        List<Scalar> operands = call.operands();
+        List<ValueForm> forms = operands.stream().map(this::form).toList();
+        if (forms.stream().anyMatch(ValueForm::isFloating)) {
+            Scalar result = ofDoubles(floating, operands);
+            return forms.stream().allMatch(ValueForm.REAL::equals) ? FloatConversion.TO_REAL.of(result) : result;
+        } else if (floating != FloatOperator.DIVIDE) {
+            return inRange(call);
+        }
+        // A parameter is a whole number unless the program has bound it as a decimal or floating-point one.
+        if (!operands.stream()
+                .allMatch(operand -> expressions
+                        .types()
+                        .forms()
+                        .of(operand, expressions.binding().parameters()::form)
+                        .isWhole())) {
+            return decimal(DecimalOperator.DIVIDE, operands);
+        }
+        Scalar quotient = new Scalar.Call(DialectFunction.WHOLE_QUOTIENT, operands);
+        return forms.stream().allMatch(ValueForm::isWhole) ? inRange(quotient) : quotient;
+    }
+
+    private Scalar logarithm(List<Scalar> operands) {
+        if (operands.size() == 2) {
+            return decimal(DecimalOperator.LOG, operands);
+        }
+        return takesDoubles(operands)
+                ? ofDoubles(FloatOperator.LOG, operands)
+                : decimal(DecimalOperator.LOG, List.of(constant(10), operands.get(0)));
+    }
+
+    /** A function without a variant for whole numbers takes them as doubles. */
+    private boolean takesDoubles(List<Scalar> operands) {
+        List<ValueForm> forms = operands.stream().map(this::form).toList();
+        return forms.stream().anyMatch(ValueForm::isFloating) || forms.stream().allMatch(ValueForm::isWhole);
+    }
+
+    private Scalar ofDoubles(ScalarFunction function, List<Scalar> operands) {
+        return new Scalar.Call(
+                function,
+                operands.stream()
+                        .map(operand -> converted(operand, SqlType.DOUBLE))
+                        .toList());
+    }
+
+    private Scalar decimal(DecimalOperator operator, List<Scalar> operands) {
+        int scale = operands.stream()
+                .map(this::form)
+                .mapToInt(ValueForm::scale)
+                .max()
+                .orElseThrow();
+        return new Scalar.Call(
+                operator,
+                Stream.concat(operands.stream(), Stream.of(constant(scale))).toList());
+    }
+
+    private Scalar inRange(Scalar result) {
+        ValueForm form = form(result);
+        String range = form.equals(ValueForm.SMALLINT)
+                ? IntegerRange.SMALLINT.name()
+                : form.type().name();
+        return form.isWhole()
+                ? new Scalar.Call(
+                        DialectFunction.IN_RANGE, List.of(result, new Scalar.Constant(AttributeValue.of(range))))
+                : result;
+    }
+
+    /** The result of a function that gives DOUBLE PRECISION. */
+    public Scalar asDouble(Scalar value) {
+        return applies() ? FloatConversion.TO_DOUBLE.of(value) : value;
+    }
+
+    /** Prepares a value for its cast or assignment to a type. */
+    public Scalar converted(Scalar value, SqlType target) {
+        FloatConversion conversion = applies() ? FloatConversion.between(form(value), target) : null;
+        return conversion == null ? value : conversion.of(value);
+    }
+
+    /** Rounds a floating-point value that has been computed with exact numbers. */
+    public Scalar rounded(Scalar value) {
+        ValueForm form = applies() ? form(value) : ValueForm.NONE;
+        return form.isFloating() ? FloatConversion.to(form).of(value) : value;
+    }
+
+    /** Converts a value to the form that it shares with others, as in CASE or UNION. */
+    public static Scalar inCommon(Scalar value, ValueForm own, ValueForm common) {
+        if (!common.isFloating() || own.equals(common)) {
+            return value;
+        }
+        return (own.equals(ValueForm.REAL) ? FloatConversion.REAL_TO_DOUBLE : FloatConversion.to(common)).of(value);
+    }
+
+    /** Converts the values that a call chooses from. */
+    Scalar chosen(Scalar.Call choice, List<Integer> places) {
+        ValueForm common = applies() && !places.isEmpty() ? form(choice) : ValueForm.NONE;
+        if (!common.isFloating()) {
+            return choice;
+        }
+        List<Scalar> operands = new ArrayList<>(choice.operands());
+        places.forEach(place -> operands.set(place, inCommon(operands.get(place), form(operands.get(place)), common)));
+        return new Scalar.Call(choice.function(), operands);
+    }
+
+    /** Converts the numbers that are compared with a floating-point one. A parameter or a quoted literal takes its type. */
+    List<Scalar> compared(List<Expression> written, List<Scalar> operands) {
+        List<ValueForm> forms = applies() ? operands.stream().map(this::form).toList() : List.of();
+        if (forms.stream().noneMatch(ValueForm::isFloating)) {
+            return operands;
+        }
+        ValueForm common = forms.contains(ValueForm.REAL) ? ValueForm.REAL : ValueForm.DOUBLE;
+        List<Scalar> compared = new ArrayList<>();
+        for (int place = 0; place < operands.size(); place++) {
+            Scalar operand = operands.get(place);
+            FloatConversion conversion = common.equals(ValueForm.DOUBLE) || isOpen(written.get(place))
+                    ? FloatConversion.to(common)
+                    : FloatConversion.BESIDE_REAL;
+            boolean stays = forms.get(place).equals(common)
+                    || (common.equals(ValueForm.DOUBLE) && forms.get(place).type() == SqlType.INTEGER);
+            compared.add(stays ? operand : DialectBinder.folded(conversion.of(operand)));
+        }
+        return compared;
+    }
+
+    /** A quoted literal has become a number by now, so only the text of the statement shows its quotes. */
+    private boolean isOpen(Expression written) {
+        return written instanceof Expression.Parameter
+                || (written instanceof Expression.NumberLiteral
+                        && expressions
+                                .binding()
+                                .text()
+                                .startsWith("'", written.position().offset()));
+    }
+
+    /** Binds an aggregate or a window function, and rounds its result. */
+    Scalar aggregate(FunctionCall call) {
+        AggregateNames.Named named = applies() ? AggregateNames.find(call.name().text()) : null;
+        Scalar exact = expressions.aggregate(call);
+        if (named == null || expressions.types().of(exact) != SqlType.NUMBER) {
+            return exact;
+        }
+        if (!(named.function() instanceof AggregateFunction function)) {
+            return named.function() == RankingFunction.PERCENT_RANK || named.function() == RankingFunction.CUME_DIST
+                    ? asDouble(exact)
+                    : exact;
+        }
+        return switch (function) {
+            case SUM -> rounded(exact);
+            case AVG, VAR_POP, VAR_SAMP, STDDEV_POP, STDDEV_SAMP ->
+                form(exact).isFloating() ? asDouble(exact) : mean(function, call, exact);
+            default -> function.takesPairs() || function == AggregateFunction.PERCENTILE_CONT ? asDouble(exact) : exact;
+        };
+    }
+
+    /** The scale of a mean depends on its count. That of a volatile operand cannot be asked for again. */
+    private Scalar mean(AggregateFunction function, FunctionCall call, Scalar exact) {
+        if (form(exact).equals(ValueForm.NONE)) {
+            return exact;
+        }
+        Scalar count = expressions.aggregate(CallSpellings.as(call, "COUNT", call.arguments()));
+        int scale = form(exact).scale();
+        if (function == AggregateFunction.AVG) {
+            return new Scalar.Call(DecimalOperator.MEAN, List.of(exact, count, constant(scale)));
+        }
+        boolean isSample = function == AggregateFunction.VAR_SAMP || function == AggregateFunction.STDDEV_SAMP;
+        boolean isRoot = function == AggregateFunction.STDDEV_POP || function == AggregateFunction.STDDEV_SAMP;
+        return new Scalar.Call(
+                isRoot ? DecimalOperator.DEVIATION : DecimalOperator.MEAN,
+                List.of(
+                        isRoot
+                                ? expressions.aggregate(
+                                        CallSpellings.as(call, isSample ? "VAR_SAMP" : "VAR_POP", call.arguments()))
+                                : exact,
+                        ScalarFunctions.TIMES.of(count, isSample ? ScalarFunctions.MINUS.of(count, ONE) : count),
+                        constant(2 * scale)));
+    }
+
+    private static Scalar constant(int number) {
+        return new Scalar.Constant(AttributeValue.of(number));
+    }
+}

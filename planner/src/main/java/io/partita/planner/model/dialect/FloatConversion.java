@@ -1,0 +1,118 @@
+package io.partita.planner.model.dialect;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Arithmetic;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.TypeBounds;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Converts from and to binary floating-point numbers. A row holds one as the shortest decimal that names it. Other values stay unchanged. */
+public enum FloatConversion implements ScalarFunction {
+    TO_DOUBLE,
+    TO_REAL,
+    /** The REAL 0.1 is the double 0.10000000149011612. */
+    REAL_TO_DOUBLE,
+    /** Rounds half to even. */
+    TO_WHOLE,
+    DOUBLE_TO_DECIMAL,
+    REAL_TO_DECIMAL,
+    /** A decimal that compares with stored REALs as the operand does with their exact values, so that their keys still serve. */
+    BESIDE_REAL;
+
+    private static final MathContext DOUBLE_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
+    private static final MathContext REAL_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
+
+    /** What a value needs before it is cast or assigned to a type, or null. */
+    public static @Nullable FloatConversion between(ValueForm source, SqlType target) {
+        if (!source.isFloating()) {
+            return null;
+        }
+        boolean isReal = source.equals(ValueForm.REAL);
+        return switch (target) {
+            case INTEGER, BIGINT -> TO_WHOLE;
+            case NUMBER -> isReal ? REAL_TO_DECIMAL : DOUBLE_TO_DECIMAL;
+            case DOUBLE -> isReal ? REAL_TO_DOUBLE : null;
+            default -> null;
+        };
+    }
+
+    /** The conversion that rounds to a floating-point form. */
+    public static FloatConversion to(ValueForm target) {
+        return target.equals(ValueForm.REAL) ? TO_REAL : TO_DOUBLE;
+    }
+
+    public Scalar of(Scalar operand) {
+        return new Scalar.Call(this, List.of(operand));
+    }
+
+    public ValueForm form() {
+        return switch (this) {
+            case TO_DOUBLE, REAL_TO_DOUBLE, TO_WHOLE -> ValueForm.DOUBLE;
+            case TO_REAL -> ValueForm.REAL;
+            case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL -> ValueForm.decimal(0);
+        };
+    }
+
+    public AttributeValue apply(AttributeValue value) {
+        return value instanceof NumberValue number
+                ? Arithmetic.number(convert(number.value().doubleValue()))
+                : value;
+    }
+
+    private BigDecimal convert(double number) {
+        return switch (this) {
+            case TO_DOUBLE, TO_REAL -> TypeBounds.shortest(number, this == TO_REAL);
+            case REAL_TO_DOUBLE -> TypeBounds.shortest(real(number), false);
+            case TO_WHOLE -> new BigDecimal(Math.rint(number));
+            case DOUBLE_TO_DECIMAL -> new BigDecimal(number, DOUBLE_DIGITS);
+            case REAL_TO_DECIMAL -> new BigDecimal(real(number), REAL_DIGITS);
+            case BESIDE_REAL -> besideReal(number);
+        };
+    }
+
+    /** The dialect sql may have stored a number beyond the range of REAL. */
+    private static double real(double number) {
+        return Float.isFinite((float) number) ? (float) number : number;
+    }
+
+    private static BigDecimal besideReal(double number) {
+        float nearest = (float) number;
+        if (nearest == 0 || Float.isInfinite(nearest)) {
+            return TypeBounds.shortest(number, false);
+        }
+        double stored = TypeBounds.shortest(nearest, true).doubleValue();
+        return TypeBounds.shortest(
+                number == nearest ? stored : number < nearest ? Math.nextDown(stored) : Math.nextUp(stored), false);
+    }
+
+    @Override
+    public String symbol() {
+        return name();
+    }
+
+    @Override
+    public SqlType resultType() {
+        return SqlType.NUMBER;
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return this != TO_WHOLE;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        return Spread.map(operands.get(0), row, arguments, this::apply);
+    }
+}

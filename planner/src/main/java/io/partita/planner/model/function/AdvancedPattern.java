@@ -1,0 +1,196 @@
+package io.partita.planner.model.function;
+
+import io.partita.planner.model.error.PostgresqlState;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Translates one of PostgreSQL's regular expressions for RE2. One that looks ahead or behind, or has a backreference, is translated for
+ * Java's matcher, which backtracks.
+ */
+public final class AdvancedPattern {
+    /** PostgreSQL's own prefix for this syntax. No pattern of RE2 begins with it. */
+    static final String MARK = "***:";
+
+    /** Asks the text for its length, so that {@link StoppableText} also counts the steps that read no character. */
+    private static final String STEP = "(?=)";
+
+    private static final Pattern OPTIONS = Pattern.compile("\\(\\?([a-z]+)\\)");
+    private static final Pattern QUANTIFIER = Pattern.compile("([*+?]|\\{\\d+(?:,\\d*)?})(\\??)");
+    private static final Pattern TOKEN = Pattern.compile(
+            "\\[\\^?+]?+(?:\\[:\\w+:]|\\\\.|[^]])*+]|\\(\\?(?::|<?[=!])|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\0[0-7]{0,2}|\\\\.|"
+                    + QUANTIFIER + "|.",
+            Pattern.DOTALL);
+    private static final Pattern IN_BRACKETS =
+            Pattern.compile("\\[:\\w+:]|\\\\u\\p{XDigit}{4}|\\\\x\\p{XDigit}+|\\\\.|[]\\[&]");
+    private static final Pattern BACKTRACKING = Pattern.compile("\\(\\?<?[=!]|\\\\[1-9mM]");
+    private static final Map<String, String> CLASSES = Map.ofEntries(
+            Map.entry("alpha", "a-zA-Z"),
+            Map.entry("alnum", "a-zA-Z0-9"),
+            Map.entry("upper", "A-Z"),
+            Map.entry("lower", "a-z"),
+            Map.entry("digit", "0-9"),
+            Map.entry("xdigit", "0-9a-fA-F"),
+            Map.entry("word", "\\w"),
+            Map.entry("space", "\\t-\\r "),
+            Map.entry("blank", "\\t "),
+            Map.entry("punct", "!-/:-@\\[-`{-~"),
+            Map.entry("graph", "!-~"),
+            Map.entry("print", " -~"),
+            Map.entry("cntrl", "\\x00-\\x1f\\x7f"),
+            Map.entry("ascii", "\\x00-\\x7f"));
+
+    private final List<String> tokens;
+    private boolean ignoresCase;
+    private boolean dotsStop;
+    private boolean anchorsLines;
+    private boolean isExpanded;
+    private boolean isLiteral;
+
+    private AdvancedPattern(String pattern, String flags) {
+        flags.chars().forEach(this::set);
+        Matcher options = OPTIONS.matcher(pattern);
+        String body = pattern;
+        if (!isLiteral && options.lookingAt()) {
+            options.group(1).chars().forEach(this::set);
+            body = pattern.substring(options.end());
+        }
+        tokens = isLiteral
+                ? body.codePoints()
+                        .mapToObj(sign -> "\\x" + Integer.toHexString(sign))
+                        .toList()
+                : tokens(body);
+    }
+
+    public static String marked(String pattern) {
+        return pattern.startsWith(MARK) ? pattern : MARK + pattern;
+    }
+
+    /** Compiles a marked pattern. */
+    static Function<StoppableText, Search> compile(String marked, String flags) {
+        try {
+            return new AdvancedPattern(marked.substring(MARK.length()), flags).compile();
+        } catch (java.util.regex.PatternSyntaxException malformed) {
+            throw malformed(malformed.getDescription());
+        } catch (com.google.re2j.PatternSyntaxException malformed) {
+            throw malformed(malformed.getDescription());
+        }
+    }
+
+    private Function<StoppableText, Search> compile() {
+        boolean backtracks = tokens.stream().anyMatch(BACKTRACKING.asMatchPredicate());
+        // The first quantifier decides whether the whole match is the longest or the shortest.
+        boolean isShortest = tokens.stream()
+                .filter(QUANTIFIER.asMatchPredicate())
+                .findFirst()
+                .filter(AdvancedPattern::isLazy)
+                .isPresent();
+        StringBuilder translated = new StringBuilder(ignoresCase ? "(?i)" : "");
+        for (String token : tokens) {
+            if (QUANTIFIER.matcher(token).matches()) {
+                translated.append(token).append(isShortest && !isLazy(token) ? "?" : "");
+            } else {
+                translated.append(backtracks ? STEP : "").append(atom(token));
+            }
+        }
+        if (backtracks) {
+            Pattern pattern = Pattern.compile(translated.toString(), Pattern.UNIX_LINES | Pattern.UNICODE_CASE);
+            return text -> Search.of(pattern.matcher(text.bounded()).useTransparentBounds(true));
+        }
+        com.google.re2j.Pattern pattern = com.google.re2j.Pattern.compile(
+                translated.toString(), isShortest ? 0 : com.google.re2j.Pattern.LONGEST_MATCH);
+        return text -> Search.of(pattern.matcher(text));
+    }
+
+    private static boolean isLazy(String quantifier) {
+        return quantifier.length() > 1 && quantifier.endsWith("?");
+    }
+
+    private List<String> tokens(String body) {
+        List<String> found = new ArrayList<>();
+        boolean inComment = false;
+        for (Matcher next = TOKEN.matcher(body); next.find(); ) {
+            String token = next.group();
+            inComment = isExpanded && (token.equals("#") || (inComment && !token.equals("\n")));
+            if (!inComment && !(isExpanded && token.isBlank())) {
+                found.add(token);
+            }
+        }
+        return found;
+    }
+
+    private void set(int flag) {
+        switch (flag) {
+            case 'i', 'c' -> ignoresCase = flag == 'i';
+            case 'x', 't' -> isExpanded = flag == 'x';
+            case 'q' -> isLiteral = true;
+            case 'm', 'n', 'p', 'w', 's' -> {
+                dotsStop = flag != 'w' && flag != 's';
+                anchorsLines = flag != 'p' && flag != 's';
+            }
+            default ->
+                throw new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        "a flag of a regular expression is one of c, i, m, n, p, q, s, t, w, x, not '"
+                                + Character.toString(flag) + "'");
+        }
+    }
+
+    private String atom(String token) {
+        return switch (token) {
+            case "." -> dotsStop ? "." : "(?s:.)";
+            case "^" -> anchorsLines ? "(?m:^)" : "\\A";
+            case "$" -> anchorsLines ? "(?m:$)" : "\\z";
+            case "{" -> "\\{";
+            case "\\Z" -> "\\z";
+            case "\\y" -> "\\b";
+            case "\\Y" -> "\\B";
+            case "\\m" -> "\\b(?=\\w)";
+            case "\\M" -> "\\b(?<=\\w)";
+            case "[", "\\" -> throw malformed("it ends within " + token);
+            default -> token.startsWith("[") ? brackets(token) : token.startsWith("\\") ? escape(token) : token;
+        };
+    }
+
+    private String brackets(String token) {
+        boolean isNegated = token.startsWith("[^");
+        String members = IN_BRACKETS
+                .matcher(token.substring(isNegated ? 2 : 1, token.length() - 1))
+                .replaceAll(member -> Matcher.quoteReplacement(member(member.group())));
+        return (isNegated ? "[^" : "[") + (isNegated && dotsStop ? "\\n" : "") + (members.startsWith("-") ? "\\" : "")
+                + members + "]";
+    }
+
+    private static String member(String written) {
+        if (!written.startsWith("[:")) {
+            return written.length() == 1 ? "\\" + written : escape(written);
+        }
+        return Optional.ofNullable(CLASSES.get(written.substring(2, written.length() - 2)))
+                .orElseThrow(() -> malformed("there is no class " + written));
+    }
+
+    private static String escape(String token) {
+        char sign = token.charAt(1);
+        if (Character.isLetter(sign) && "AaBbDdefnrSstuvWwx".indexOf(sign) < 0) {
+            throw malformed("there is no escape " + token);
+        }
+        return switch (sign) {
+            case 'b' -> "\\x08";
+            case 'B' -> "\\\\";
+            case 'e' -> "\\x1b";
+            case 'u', 'x' -> "\\x{" + token.substring(2) + "}";
+            default -> token;
+        };
+    }
+
+    private static QueryException malformed(String reason) {
+        return PostgresqlState.INVALID_PATTERN.invalid("no regular expression: " + reason);
+    }
+}
