@@ -22,10 +22,13 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Literals, and the maps, lists and sets that are made of them. */
 final class LiteralBinder {
+
+    private static final String ARRAY = "ARRAY";
 
     private final ExpressionBinder expressions;
 
@@ -76,6 +79,9 @@ final class LiteralBinder {
     Scalar list(ListLiteral literal) {
         if (expressions.binding().has(Meaning.TYPED_ARRAYS)) {
             List<Scalar> elements = expressions.bindAll(literal.elements());
+            if (!isSqlArray(literal)) {
+                return array(literal, elements);
+            }
             expressions.strict().requireCommon(literal.elements(), elements);
             return array(literal, expressions.common().elements(elements));
         }
@@ -86,6 +92,18 @@ final class LiteralBinder {
         return folded(new Scalar.Call(ScalarFunctions.LIST, operands), literal.position());
     }
 
+    /** Without the word ARRAY, brackets make a list of PartiQL, which holds any values. */
+    private boolean isSqlArray(ListLiteral literal) {
+        String text = expressions.binding().text();
+        int start = Math.min(literal.position().offset(), text.length());
+        int before = start;
+        while (before > 0 && Character.isWhitespace(text.charAt(before - 1))) {
+            before--;
+        }
+        return IntStream.of(start, before - ARRAY.length())
+                .anyMatch(at -> text.regionMatches(true, at, ARRAY, 0, ARRAY.length()));
+    }
+
     /** The literals of an array tell the type of its elements, so they stay in the plan. */
     Scalar array(ListLiteral literal, List<Scalar> elements) {
         Scalar.Call call = new Scalar.Call(ScalarFunctions.LIST, elements);
@@ -93,7 +111,9 @@ final class LiteralBinder {
                 ? new Scalar.Constant(
                         constant.value(), null, expressions.types().forms().of(call))
                 : call;
-        return elements.stream().anyMatch(element -> expressions.types().of(element) == SqlType.LIST)
+        return isSqlArray(literal)
+                        && elements.stream()
+                                .anyMatch(element -> expressions.types().of(element) == SqlType.LIST)
                 ? expressions.dialect().array(DialectOperand.RECTANGULAR, array)
                 : array;
     }

@@ -1,6 +1,6 @@
 package io.partita.planner.model.dialect;
 
-import com.google.errorprone.annotations.Immutable;
+
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Arithmetic;
@@ -15,7 +15,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Arithmetic in DOUBLE PRECISION. */
-@Immutable
 public enum FloatOperator implements ScalarFunction {
     PLUS,
     MINUS,
@@ -27,10 +26,12 @@ public enum FloatOperator implements ScalarFunction {
     LN,
     LOG;
 
-    private final Evaluation ofOne = Arithmetic.unary(number -> compute(number, BigDecimal.ZERO));
+    private final Evaluation ofOne = Arithmetic.unary(this::compute);
     private final Evaluation ofTwo = Arithmetic.binary(this::compute);
 
-    private BigDecimal compute(BigDecimal first, BigDecimal second) {
+    private BigDecimal compute(BigDecimal only) { return compute(only, BigDecimal.ZERO); }
+
+private BigDecimal compute(BigDecimal first, BigDecimal second) {
         double left = first.doubleValue();
         double right = second.doubleValue();
         return TypeBounds.shortest(
