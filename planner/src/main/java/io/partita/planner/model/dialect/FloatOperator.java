@@ -1,6 +1,5 @@
 package io.partita.planner.model.dialect;
 
-
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Arithmetic;
@@ -29,9 +28,11 @@ public enum FloatOperator implements ScalarFunction {
     private final Evaluation ofOne = Arithmetic.unary(this::compute);
     private final Evaluation ofTwo = Arithmetic.binary(this::compute);
 
-    private BigDecimal compute(BigDecimal only) { return compute(only, BigDecimal.ZERO); }
+    private BigDecimal compute(BigDecimal only) {
+        return compute(only, BigDecimal.ZERO);
+    }
 
-private BigDecimal compute(BigDecimal first, BigDecimal second) {
+    private BigDecimal compute(BigDecimal first, BigDecimal second) {
         double left = first.doubleValue();
         double right = second.doubleValue();
         return TypeBounds.shortest(
