@@ -1,6 +1,7 @@
 /**
  * How the dialect {@code postgresql} reads text and computes numbers. The binder adds these functions to expressions.
- * Start at {@link io.partita.planner.model.dialect.TypedInput}.
+ *
+ * <p>Start at {@link io.partita.planner.model.dialect.TypedInput}.
  */
 @NullMarked
 package io.partita.planner.model.dialect;
