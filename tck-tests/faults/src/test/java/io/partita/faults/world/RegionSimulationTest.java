@@ -24,8 +24,10 @@ final class RegionSimulationTest {
         long first = Long.getLong("simulation.first", 1);
         Set<String> events = new TreeSet<>();
         Seeds.orElse(LongStream.range(first, first + Math.max(2, Long.getLong("simulation.seeds", 40) / 20)))
-                .forEach(seed -> events.addAll(
-                        RegionWorld.live(seed, request -> request).events().keySet()));
+                .parallel()
+                .mapToObj(seed ->
+                        RegionWorld.live(seed, request -> request).events().keySet())
+                .forEachOrdered(events::addAll);
         assertThat(events).contains("cut between regions", "jump of a clock", "kill", "change of the map");
     }
 

@@ -16,10 +16,10 @@ final class RestoreSimulationTest {
         long seeds = Long.getLong("simulation.seeds", 80) / 10;
         Map<String, Integer> events = new TreeMap<>();
         Seeds.orElse(LongStream.rangeClosed(1, seeds))
-                .forEach(seed -> World.live(seed, Defect.NONE, Focus.BACKUPS)
-                        .trace()
-                        .events()
-                        .forEach((event, count) -> events.merge(event, count, Integer::sum)));
+                .parallel()
+                .mapToObj(seed ->
+                        World.live(seed, Defect.NONE, Focus.BACKUPS).trace().events())
+                .forEachOrdered(ofWorld -> ofWorld.forEach((event, count) -> events.merge(event, count, Integer::sum)));
 
         System.out.println("Simulated " + seeds + " clusters with backups: " + events);
         assertThat(events).containsKeys("checked restore", "change of the map", "election");

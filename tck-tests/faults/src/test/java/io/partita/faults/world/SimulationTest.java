@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.faults.defect.Defect;
 import io.partita.tck.fixtures.Seeds;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -24,8 +26,12 @@ final class SimulationTest {
         long answered = 0;
         long unknown = 0;
         Map<String, Integer> events = new TreeMap<>();
-        for (long seed = first; seed < first + seeds; seed++) {
-            World.Summary summary = World.live(seed, Defect.NONE);
+        // A world uses one processor, and shares nothing with the others.
+        List<World.Summary> worlds = LongStream.range(first, first + seeds)
+                .parallel()
+                .mapToObj(seed -> World.live(seed, Defect.NONE))
+                .toList();
+        for (World.Summary summary : worlds) {
             summary.trace().events().forEach((event, count) -> events.merge(event, count, Integer::sum));
             answered += summary.answered();
             unknown += summary.unknown();
