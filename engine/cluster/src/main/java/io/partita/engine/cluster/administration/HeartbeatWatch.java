@@ -63,7 +63,7 @@ public final class HeartbeatWatch {
         return damages.values().stream().flatMap(List::stream).distinct().toList();
     }
 
-    /** Forgets a reported damage because its repair has begun. Nodes that still know of it report it again. */
+    /** Forgets a reported damage because its repair has begun or ended. Nodes that still know of it report it again. */
     void forget(ReplicaDamage damage) {
         damages.replaceAll((node, said) ->
                 said.stream().filter(each -> !each.equals(damage)).toList());

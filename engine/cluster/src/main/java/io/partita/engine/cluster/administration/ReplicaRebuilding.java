@@ -3,6 +3,7 @@ package io.partita.engine.cluster.administration;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.ReplicaDamage;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.Work;
@@ -55,6 +56,8 @@ final class ReplicaRebuilding implements Worker {
             return new TaskProgress.Waiting("the node deletes the damaged replica");
         }
         changeGroup(set, set.nodes());
+        // The last heartbeat of the node may be from before the deletion.
+        watch.forget(new ReplicaDamage(set.id(), work.node(), false));
         return TaskProgress.Finished.FINISHED;
     }
 

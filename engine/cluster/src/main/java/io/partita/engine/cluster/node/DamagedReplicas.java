@@ -59,9 +59,14 @@ final class DamagedReplicas {
         found.add(new ReplicaDamage(replicaSetId, differing, false));
     }
 
+    /** Forgets the replicas of other nodes that are being rebuilt. That can begin and end between two heartbeats. */
+    void forgetRebuilt(ClusterState state) {
+        found.removeIf(damage -> state.taskOf(new Work.RebuildMember(damage.replicaSetId(), damage.node())) != null);
+    }
+
     /** All, but for others about which something is being done. */
     List<ReplicaDamage> all(ClusterState state) {
-        found.removeIf(damage -> state.taskOf(new Work.RebuildMember(damage.replicaSetId(), damage.node())) != null);
+        forgetRebuilt(state);
         List<ReplicaDamage> all = new ArrayList<>(found);
         unopened.forEach((replicaSetId, why) -> all.add(new ReplicaDamage(replicaSetId, node, why.promises())));
         for (int replicaSetId : hosted.ids()) {

@@ -77,6 +77,7 @@ final class ReplicaKeeper {
      * @throws StoreException if a replica cannot be opened
      */
     boolean keep(ClusterState state) {
+        damagedReplicas.forgetRebuilt(state);
         boolean changed = rebuild(state);
         for (ReplicaSetMembers set : state.setsOf(identity.name())) {
             if (hosted.group(set.id()) == null && !damagedReplicas.isKnown(set.id()) && !isRemoved(state, set.id())) {

@@ -236,6 +236,29 @@ final class AdministratorTest {
     }
 
     @Test
+    void aReportFromBeforeTheRebuildingStartsNoSecondOne() {
+        SimulatedCluster cluster = grown(1);
+        String node = groups.get(1).get(0);
+        damaged.put(node, List.of(new ReplicaDamage(1, node, false)));
+        HeartbeatWatch watch = new HeartbeatWatch(() -> now, GRACE);
+        Administrator administrator = administrator(cluster, watch);
+        Set<Long> rebuildings = new HashSet<>();
+
+        for (int round = 0; round < 100; round++) {
+            // No heartbeat arrives after the node has deleted its replica.
+            damaged.forEach(watch::heard);
+            removeDamaged(cluster);
+            administrator.round();
+            cluster.state().tasks().stream()
+                    .filter(task -> task.work() instanceof Work.RebuildMember)
+                    .forEach(task -> rebuildings.add(task.id()));
+        }
+
+        assertThat(rebuildings).hasSize(1);
+        assertThat(groups.get(1)).contains(node);
+    }
+
+    @Test
     void anotherNodeTakesThePlaceOfAReplicaThatHasForgottenItsPromises() {
         SimulatedCluster cluster = grown(1);
         String node = groups.get(1).get(0);
