@@ -123,8 +123,11 @@ final class PredicateBinder {
             return new Scalar.Call(
                     function, expressions.compared().inOrder(List.of(writtenLeft, writtenRight), List.of(left, right)));
         }
-        return new Scalar.Call(
-                function, expressions.compared().of(List.of(writtenLeft, writtenRight), List.of(left, right)));
+        return equality(function, List.of(writtenLeft, writtenRight), List.of(left, right));
+    }
+
+    private Scalar equality(ScalarFunctions function, List<Expression> written, List<Scalar> operands) {
+        return new UnroundedValues(expressions).test(function, written, operands);
     }
 
     private Scalar operand(Expression expression, boolean constant) {
@@ -232,11 +235,7 @@ final class PredicateBinder {
             checkKey(operand, candidate, value);
             operands.add(value);
         }
-        return membership(expressions.compared().of(written, operands));
-    }
-
-    private Scalar membership(List<Scalar> operands) {
-        return new Scalar.Call(ScalarFunctions.IN, operands);
+        return equality(ScalarFunctions.IN, written, operands);
     }
 
     /** Binds {@code x IN ?} and {@code x IN tags}, which look among the elements of a list or a set. */
@@ -259,8 +258,7 @@ final class PredicateBinder {
                 ? elements(binding.parameters().bind(parameter, true))
                 : elements(in.collection());
         expressions.expect(in.collection(), operand);
-        return membership(
-                expressions.compared().of(List.of(in.operand(), in.collection()), List.of(operand, elements)));
+        return equality(ScalarFunctions.IN, List.of(in.operand(), in.collection()), List.of(operand, elements));
     }
 
     /** A program for PostgreSQL may bind the text of an array. */
@@ -345,8 +343,7 @@ final class PredicateBinder {
         expressions.expect(distinct.left(), right);
         expressions.expect(writtenRight, left);
         Scalar same = expressions.drawnOnce(List.of(left, right), operands -> {
-            Scalar equal = new Scalar.Call(
-                    ScalarFunctions.EQUAL, expressions.compared().of(List.of(distinct.left(), writtenRight), operands));
+            Scalar equal = equality(ScalarFunctions.EQUAL, List.of(distinct.left(), writtenRight), operands);
             return PredicateKinds.notDistinct(equal, operands.get(0), operands.get(1));
         });
         return negated(!distinct.negated(), same);

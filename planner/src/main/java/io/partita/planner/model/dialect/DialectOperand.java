@@ -8,6 +8,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.function.AdvancedPattern;
 import io.partita.planner.model.type.ArrayText;
 import java.util.ArrayList;
@@ -48,7 +49,10 @@ public enum DialectOperand implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return Spread.map(operands.get(0), row, arguments, value -> translated(value, operands, row, arguments));
+    }
+
+    private AttributeValue translated(AttributeValue value, List<Scalar> operands, Row row, Arguments arguments) {
         if (value instanceof ListValue && this == ELEMENT) {
             return AttributeValue.nullValue();
         } else if (value instanceof ListValue list && (this == RECTANGULAR || this == JOINED)) {

@@ -28,7 +28,9 @@ public enum FloatConversion implements ScalarFunction {
     DOUBLE_TO_DECIMAL,
     REAL_TO_DECIMAL,
     /** A decimal that compares with stored REALs as the operand does with their exact values, so that their keys still serve. */
-    BESIDE_REAL;
+    BESIDE_REAL,
+    /** As BESIDE_REAL, but a number with more digits than a REAL has stays as it is. */
+    EXACT_BESIDE_REAL;
 
     private static final MathContext DOUBLE_DIGITS = new MathContext(15, RoundingMode.HALF_EVEN);
     private static final MathContext REAL_DIGITS = new MathContext(6, RoundingMode.HALF_EVEN);
@@ -60,14 +62,21 @@ public enum FloatConversion implements ScalarFunction {
         return switch (this) {
             case TO_DOUBLE, REAL_TO_DOUBLE, TO_WHOLE -> ValueForm.DOUBLE;
             case TO_REAL -> ValueForm.REAL;
-            case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL -> ValueForm.decimal(0);
+            case DOUBLE_TO_DECIMAL, REAL_TO_DECIMAL, BESIDE_REAL, EXACT_BESIDE_REAL -> ValueForm.decimal(0);
         };
     }
 
     public AttributeValue apply(AttributeValue value) {
-        return value instanceof NumberValue number
+        return value instanceof NumberValue number && (this != EXACT_BESIDE_REAL || isReal(number.value()))
                 ? Arithmetic.number(convert(number.value().doubleValue()))
                 : value;
+    }
+
+    private static boolean isReal(BigDecimal number) {
+        float nearest = number.floatValue();
+        return nearest != 0
+                && Float.isFinite(nearest)
+                && TypeBounds.shortest(nearest, true).compareTo(number) == 0;
     }
 
     private BigDecimal convert(double number) {
@@ -77,7 +86,7 @@ public enum FloatConversion implements ScalarFunction {
             case TO_WHOLE -> new BigDecimal(Math.rint(number));
             case DOUBLE_TO_DECIMAL -> new BigDecimal(number, DOUBLE_DIGITS);
             case REAL_TO_DECIMAL -> new BigDecimal(real(number), REAL_DIGITS);
-            case BESIDE_REAL -> besideReal(number);
+            case BESIDE_REAL, EXACT_BESIDE_REAL -> besideReal(number);
         };
     }
 

@@ -35,7 +35,11 @@ public enum TypedInput implements ScalarFunction {
     /** A literal, or a value of the type TEXT. */
     TEXT,
     /** A value of any type. With a T, it may be an instant as rows and parameters hold it, so its offset counts. */
-    VALUE;
+    VALUE,
+    /** As TEXT, but a time keeps all its digits. */
+    EXACT_TEXT,
+    /** As VALUE, but a time keeps all its digits. */
+    EXACT_VALUE;
 
     public static final int DIGITS = 6;
 
@@ -49,6 +53,11 @@ public enum TypedInput implements ScalarFunction {
     /** Whether it changes or refuses some values for a type. */
     public static boolean concerns(SqlType type) {
         return type.isTemporal() || type == SqlType.INTERVAL || type == SqlType.INTEGER || type == SqlType.BIGINT;
+    }
+
+    /** Whether the text of a time has more digits than PostgreSQL keeps. */
+    public static boolean isRounded(String time) {
+        return LONG_FRACTION.matcher(time).find();
     }
 
     /** Prepares a value. The type is LOCAL_TIMESTAMP for a timestamp without a zone, and STRING for CHAR(n). */
@@ -86,7 +95,7 @@ public enum TypedInput implements ScalarFunction {
         if (text.startsWith("0000-")) {
             throw PostgresqlState.TIME_OUT_OF_RANGE.invalid("there is no year 0000; years count from 1");
         }
-        boolean isStored = this == VALUE && text.startsWith("T", 10);
+        boolean isStored = (this == VALUE || this == EXACT_VALUE) && text.startsWith("T", 10);
         String time = text;
         ZoneId zone = null;
         if (!isStored) {
@@ -97,7 +106,8 @@ public enum TypedInput implements ScalarFunction {
             }
             time = type == SqlType.TIMESTAMPTZ ? time : SpelledTimes.withoutOffset(time);
         }
-        time = type == SqlType.DATE || time.indexOf('.') < 0 ? time : rounded(time);
+        boolean isExact = this == EXACT_TEXT || this == EXACT_VALUE;
+        time = isExact || type == SqlType.DATE || time.indexOf('.') < 0 ? time : rounded(time);
         return type != SqlType.TIMESTAMPTZ || time.endsWith("Z") ? time : instant(time, zone, arguments);
     }
 

@@ -181,7 +181,7 @@ public final class PredicateSimplifier {
     }
 
     /** The value of a call of literals; what fails is left alone, to fail where and if it is evaluated. */
-    private static Scalar evaluated(Scalar.Call folded) {
+    public static Scalar evaluated(Scalar.Call folded) {
         if (comparesWithNull(folded)) {
             return new Scalar.Constant(AttributeValue.nullValue());
         }
