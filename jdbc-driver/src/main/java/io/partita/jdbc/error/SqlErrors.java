@@ -60,10 +60,12 @@ public final class SqlErrors {
                         batch.getCause())
                 : make(state.sqlState(), failure.getMessage(), failure.getCause());
         Stream.of(failure.getSuppressed()).forEach(restated::addSuppressed);
+        SQLException last = restated;
         for (SQLException next = failure.getNextException(); next != null; next = next.getNextException()) {
             PostgresqlState own = PostgresqlState.of(next);
-            restated.setNextException(
+            last.setNextException(
                     make(own == null ? next.getSQLState() : own.sqlState(), next.getMessage(), next.getCause()));
+            last = last.getNextException();
         }
         return restated;
     }
