@@ -1,5 +1,6 @@
 package io.partita.tck.sql.constraint;
 
+import io.partita.tck.fixtures.ThreadDump;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -7,6 +8,7 @@ import java.sql.SQLIntegrityConstraintViolationException;
 import java.sql.Statement;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** A program of eight writers that collide on unique values and parents, and of one that rewrites a table. It runs until it is killed. */
@@ -33,8 +35,11 @@ final class Writers {
                         () -> "ALTER TABLE counts ALTER COLUMN n TYPE BIGINT USING n + 1",
                         new CountDownLatch(0)))
                 .start();
-        done.await();
-        System.out.println(READY);
+        // No time-out can interrupt the test while it waits for this line.
+        System.out.println(
+                done.await(3, TimeUnit.MINUTES)
+                        ? READY
+                        : "The writers hang: " + ThreadDump.text().replace('\n', ';'));
     }
 
     private static String write(Random random) {
@@ -62,6 +67,8 @@ final class Writers {
             }
         } catch (SQLException failure) {
             System.out.println(failure.getSQLState() + " " + failure);
+        } catch (RuntimeException failure) {
+            System.out.println(failure);
         }
     }
 }

@@ -9,6 +9,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionService;
+import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,8 +63,11 @@ abstract class TwoConnections {
                         return null;
                     })
                     .toList();
-            for (Future<Void> task : threads.invokeAll(tasks)) {
-                task.get();
+            // The first failure ends the wait, because the others may be waiting for that connection.
+            CompletionService<Void> ended = new ExecutorCompletionService<>(threads);
+            List<Future<Void>> running = tasks.stream().map(ended::submit).toList();
+            for (int i = 0; i < running.size(); i++) {
+                ended.take().get();
             }
         } finally {
             threads.shutdownNow();
