@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,14 @@ final class LiftedLiterals implements Literals {
     private final int[] places;
 
     private final BitSet asked = new BitSet();
+    private final List<Assumption> assumptions = new ArrayList<>();
+
+    /** A test that a literal of the shape has to pass for the plan to be right. */
+    record Assumption(int literal, Predicate<AttributeValue> test) {
+        boolean holdsFor(StatementShape shape) {
+            return test.test(shape.literals().get(literal).value());
+        }
+    }
 
     LiftedLiterals(StatementShape shape) {
         this.shape = shape;
@@ -83,6 +92,24 @@ final class LiftedLiterals implements Literals {
         return literal < 0
                 ? CONSTANTS.type(scalar)
                 : shape.literals().get(literal).value().type();
+    }
+
+    @Override
+    public boolean passes(Scalar scalar, Predicate<AttributeValue> test) {
+        int literal = literalOf(scalar);
+        if (literal < 0) {
+            return FIXED.passes(scalar, test);
+        }
+        Assumption assumption = new Assumption(literal, test);
+        boolean holds = assumption.holdsFor(shape);
+        if (holds) {
+            assumptions.add(assumption);
+        }
+        return holds;
+    }
+
+    List<Assumption> assumptions() {
+        return List.copyOf(assumptions);
     }
 
     private int literalOf(Scalar scalar) {

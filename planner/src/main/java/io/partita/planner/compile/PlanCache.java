@@ -3,6 +3,7 @@ package io.partita.planner.compile;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.compile.LiftedLiterals.Assumption;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
@@ -77,7 +78,8 @@ final class PlanCache {
      * @param slots which literals of the shape fill the slots behind the parameters
      * @param version of the catalog that it was compiled for
      */
-    private record Entry(CompiledStatement statement, List<Integer> slots, long version) {}
+    private record Entry(
+            CompiledStatement statement, List<Integer> slots, List<Assumption> assumptions, long version) {}
 
     /** The statement of this text, if it was compiled for this version of the catalog. */
     @Nullable
@@ -87,7 +89,7 @@ final class PlanCache {
     }
 
     void put(String text, SessionOptions options, long version, CompiledStatement statement) {
-        byText.put(TextKey.of(text, options), new Entry(statement, List.of(), version));
+        byText.put(TextKey.of(text, options), new Entry(statement, List.of(), List.of(), version));
     }
 
     /** Keeps a statement by its text if that comes again soon, as that of a prepared statement does in a session. */
@@ -111,6 +113,11 @@ final class PlanCache {
         if (entry == null || entry.version() != version) {
             return null;
         }
+        for (Assumption assumption : entry.assumptions()) {
+            if (!assumption.holdsFor(shape)) {
+                return null;
+            }
+        }
         return with(entry.statement(), shape, entry.slots());
     }
 
@@ -129,7 +136,8 @@ final class PlanCache {
         }
         pinsOfShape.put(key, pins);
         List<Integer> slots = literals.slots();
-        byShape.put(new ShapeKey(key, pinned(shape, pins)), new Entry(statement, slots, version));
+        byShape.put(
+                new ShapeKey(key, pinned(shape, pins)), new Entry(statement, slots, literals.assumptions(), version));
         return with(statement, shape, slots);
     }
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.predicate.KnownValues;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,4 +34,9 @@ public interface Literals extends KnownValues {
 
     /** The scalar for a literal that stands where an argument could. */
     Scalar liftable(AttributeValue value, Position position);
+
+    /** Whether a scalar is a literal that passes a test. If so, the plan serves only statements whose literal passes it too. */
+    default boolean passes(Scalar scalar, Predicate<AttributeValue> test) {
+        return scalar instanceof Scalar.Constant constant && test.test(constant.value());
+    }
 }

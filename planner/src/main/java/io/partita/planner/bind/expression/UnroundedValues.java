@@ -1,6 +1,8 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NumberValue;
+import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.FloatConversion;
@@ -15,6 +17,7 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +36,8 @@ record UnroundedValues(ExpressionBinder expressions) {
         List<Scalar> operands = new ArrayList<>(compared);
         operands.add(0, operands.remove(column));
         for (int place = 0; declared != null && place < bound.size(); place++) {
-            Scalar unrounded = bound.get(place).isConstant()
-                    ? unrounded(
-                            bound.get(column),
-                            DeclaredType.of(declared),
-                            new Value(written.get(place), bound.get(place), compared.get(place)))
-                    : null;
+            Value value = new Value(written.get(place), bound.get(place), compared.get(place));
+            Scalar unrounded = value.isPlain() ? unrounded(bound.get(column), DeclaredType.of(declared), value) : null;
             if (unrounded != null) {
                 operands.add(unrounded);
             }
@@ -50,12 +49,18 @@ record UnroundedValues(ExpressionBinder expressions) {
         return function == ScalarFunctions.NOT_EQUAL ? ScalarFunctions.NOT.of(among) : among;
     }
 
-    /** A constant, before and after its conversion for the comparison. */
+    /** An operand, before and after its conversion for the comparison. */
     private record Value(Expression written, Scalar given, Scalar compared) {
-        @Nullable
-        AttributeValue literal() {
-            return given instanceof Scalar.Constant constant ? constant.value() : null;
+        /** Whether it is a literal or a parameter. A cast has rounded its value already. */
+        boolean isPlain() {
+            return written instanceof Expression.Parameter
+                    || given instanceof Scalar.Constant
+                    || given instanceof Scalar.Argument;
         }
+    }
+
+    private boolean isLiteral(Value value, Predicate<AttributeValue> test) {
+        return expressions.binding().literals().passes(value.given(), test);
     }
 
     /** Returns null if the column needs no second candidate. */
@@ -72,18 +77,20 @@ record UnroundedValues(ExpressionBinder expressions) {
         // A key is never empty.
         boolean mayBeEmpty = TypedText.of(declared) == TypedText.CHAR
                 && expressions.keyType(column) == null
-                && !(value.literal() instanceof AttributeValue.StringValue text
-                        && !text.value().isBlank());
+                && !isLiteral(
+                        value,
+                        literal -> literal instanceof StringValue text
+                                && !text.value().isBlank());
         return mayBeEmpty ? DialectOperand.UNPADDED.of(value.compared()) : null;
     }
 
-    private static @Nullable Scalar time(Value value, SqlType type) {
+    private @Nullable Scalar time(Value value, SqlType type) {
         SqlType order = TimeComparison.orderedAs(value.compared());
         boolean isParameter = value.written() instanceof Expression.Parameter;
         if (order == null
                 || !(isParameter || value.written() instanceof Expression.StringLiteral)
-                || (value.literal() instanceof AttributeValue.StringValue text
-                        && !TypedInput.isRounded(text.value()))) {
+                || isLiteral(
+                        value, literal -> literal instanceof StringValue text && !TypedInput.isRounded(text.value()))) {
             return null;
         }
         return ScalarFunctions.TIME_ORDER.of(
@@ -91,9 +98,10 @@ record UnroundedValues(ExpressionBinder expressions) {
                 DocumentOperands.name(order));
     }
 
-    private static @Nullable Scalar number(Value value, ValueForm form) {
-        AttributeValue literal = value.literal();
-        if (literal != null && FloatConversion.to(form).apply(literal).equals(literal)) {
+    private @Nullable Scalar number(Value value, ValueForm form) {
+        if (isLiteral(
+                value,
+                literal -> literal instanceof NumberValue number && FloatConversion.isExact(number.value(), form))) {
             return null;
         }
         Scalar number = Coercion.NUMBER.of(value.given());

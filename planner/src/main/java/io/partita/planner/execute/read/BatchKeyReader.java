@@ -48,7 +48,7 @@ final class BatchKeyReader {
             return Cursor.empty();
         } else if (keys.size() == 1) {
             return KeyLookupReader.open(read, path.table(), keys.iterator().next());
-        } else if (isOneKey(path) && !MixedTimes.areInKeyOf(path.table())) {
+        } else if (isOneKey(path, read.arguments()) && !MixedTimes.areInKeyOf(path.table())) {
             PrimaryKey first = keys.iterator().next();
             PrimaryKey written = new PrimaryKey(
                     written(path.table(), schema.partition(), first.partition(), read.arguments()),
@@ -72,7 +72,7 @@ final class BatchKeyReader {
                 read.workers().pause(),
                 schema,
                 chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));
-        if (isOneKey(path) && MixedTimes.areInKeyOf(path.table())) {
+        if (isOneKey(path, read.arguments()) && MixedTimes.areInKeyOf(path.table())) {
             // Writers in two time zones can store both kinds of one moment, so both are read before the older
             // spellings.
             List<PrimaryKey> written = keys.stream()
@@ -94,14 +94,25 @@ final class BatchKeyReader {
      * Whether all keys are ways to write one, of which the first is that in which it is written now: where an item has it,
      * older ones are not looked for.
      */
-    private static boolean isOneKey(BatchKeyLookup path) {
+    private static boolean isOneKey(BatchKeyLookup path, Arguments arguments) {
         KeyGroup group = path.groups().get(0);
         return path.groups().size() == 1
-                && group.partitions().size() == 1
-                && group.sorts().size() <= 1
-                && !Spread.isSpread(compared(group.partitions().get(0)))
-                && (group.sorts().isEmpty()
-                        || !Spread.isSpread(compared(group.sorts().get(0))));
+                && areOneValue(group.partitions(), arguments)
+                && areOneValue(group.sorts(), arguments);
+    }
+
+    private static boolean areOneValue(List<Scalar> candidates, Arguments arguments) {
+        for (int place = 0; place < candidates.size(); place++) {
+            Scalar value = compared(candidates.get(place));
+            if (Spread.isSpread(value)
+                    || (place > 0
+                            && !Objects.equals(
+                                    value.evaluate(Row.EMPTY, arguments),
+                                    compared(candidates.get(0)).evaluate(Row.EMPTY, arguments)))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isAsWritten(SqlTable table, Item key, Arguments arguments) {

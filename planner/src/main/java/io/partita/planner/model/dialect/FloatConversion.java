@@ -67,16 +67,17 @@ public enum FloatConversion implements ScalarFunction {
     }
 
     public AttributeValue apply(AttributeValue value) {
-        return value instanceof NumberValue number && (this != EXACT_BESIDE_REAL || isReal(number.value()))
+        return value instanceof NumberValue number
+                        && (this != EXACT_BESIDE_REAL || isExact(number.value(), ValueForm.REAL))
                 ? Arithmetic.number(convert(number.value().doubleValue()))
                 : value;
     }
 
-    private static boolean isReal(BigDecimal number) {
-        float nearest = number.floatValue();
-        return nearest != 0
-                && Float.isFinite(nearest)
-                && TypeBounds.shortest(nearest, true).compareTo(number) == 0;
+    /** Whether a floating-point form holds a number without rounding it. */
+    public static boolean isExact(BigDecimal number, ValueForm form) {
+        boolean isReal = form.equals(ValueForm.REAL);
+        double nearest = isReal ? number.floatValue() : number.doubleValue();
+        return Double.isFinite(nearest) && TypeBounds.shortest(nearest, isReal).compareTo(number) == 0;
     }
 
     private BigDecimal convert(double number) {

@@ -22,7 +22,6 @@ import io.partita.planner.model.predicate.Presence;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -197,31 +196,6 @@ public final class PackedTerms {
                 : conjunct;
     }
 
-    /** An IN with each of its constants once, however it is converted. With only one, it is a comparison. */
-    private static Scalar distinct(Scalar scalar) {
-        boolean isNegated = scalar instanceof Scalar.Call call && call.function() == ScalarFunctions.NOT;
-        Scalar test = isNegated ? ((Scalar.Call) scalar).operands().get(0) : scalar;
-        if (!(test instanceof Scalar.Call in) || in.function() != ScalarFunctions.IN) {
-            return scalar;
-        }
-        Map<Scalar, Scalar> firsts = new LinkedHashMap<>();
-        in.operands().forEach(operand -> firsts.putIfAbsent(bareWithin(operand), operand));
-        List<Scalar> operands = List.copyOf(firsts.values());
-        if (operands.size() == 2 && !Spread.isSpread(operands.get(1))) {
-            return new Scalar.Call(isNegated ? ScalarFunctions.NOT_EQUAL : ScalarFunctions.EQUAL, operands);
-        }
-        Scalar shorter = new Scalar.Call(ScalarFunctions.IN, operands);
-        return isNegated ? ScalarFunctions.NOT.of(shorter) : shorter;
-    }
-
-    private static Scalar bareWithin(Scalar scalar) {
-        return bare(scalar) instanceof Scalar.Call call
-                ? new Scalar.Call(
-                        call.function(),
-                        call.operands().stream().map(PackedTerms::bare).toList())
-                : bare(scalar);
-    }
-
     /** Whether every row that qualifies meets the condition of a partial index. */
     public boolean implies(Scalar condition) {
         return new PredicateSimplifier(Set.of())
@@ -235,10 +209,11 @@ public final class PackedTerms {
 
     /** Whether a scalar of a statement is that of a rule. A literal of the statement may have become an argument. */
     public boolean isSame(Scalar ofRule, Scalar ofStatement) {
-        Scalar rule = distinct(bare(ofRule));
-        Scalar given = distinct(bare(ofStatement));
+        Scalar rule = bare(ofRule);
+        Scalar given = bare(ofStatement);
         if (rule instanceof Scalar.Constant constant) {
-            return constant.value().equals(given.isConstant() ? known.value(folded(given)) : null);
+            return constant.value().equals(known.value(given))
+                    || (given.isConstant() && folded(ofRule).equals(folded(ofStatement)));
         }
         return (rule instanceof Scalar.Call one && given instanceof Scalar.Call other)
                 ? one.function().equals(other.function())

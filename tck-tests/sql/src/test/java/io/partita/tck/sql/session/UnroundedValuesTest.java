@@ -89,6 +89,33 @@ class UnroundedValuesTest {
     }
 
     @Test
+    void aPlanForOrdinaryLiteralsIsNotReused() throws SQLException {
+        assertThat(List.of(
+                        ids("c = 'a'"),
+                        ids("c = ''"),
+                        ids("c = 'b'"),
+                        ids("t = '10:00'"),
+                        ids("t = '09:30:00.123456789'"),
+                        ids("d = 0.1"),
+                        ids("d = 0.12345678901234567890123"),
+                        ids("r = 1e100")))
+                .containsExactly("3", "1 2", "", "3", "1 2", "3", "1 2", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "probes WHERE c, a",
+        "probes WHERE d, 0.1",
+        "probes WHERE s, 2024-05-17",
+        "ticks WHERE s, 2024-05-17 10:00"
+    })
+    void anOrdinaryParameterCostsNoMoreThanInTheDialectSql(String column, String value) throws SQLException {
+        try (Connection sql = DriverManager.getConnection(url + "&consistentReads=true")) {
+            assertThat(cost(connection, column, value)).isEqualTo(cost(sql, column, value));
+        }
+    }
+
+    @Test
     void aRealStillDiffersFromTheDecimalThatItIsWrittenAs() throws SQLException {
         assertThat(List.of(ids("r = 0.1"), ids("r = '0.1'"), ids("r = 0.123456789")))
                 .containsExactly("", "3", "1");
@@ -113,13 +140,13 @@ class UnroundedValuesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c = 'x'", "c <> 'y'", "c IN ('x', 'z')", "s = '2024-05-17'", "d = 1"})
+    @ValueSource(strings = {"c = 'x'", "c <> 'y'", "c <> ''", "c IN ('x', 'z')", "s = '2024-05-17'", "d = 1"})
     void aPartialIndexStillServes(String condition) throws SQLException {
         run(
                 connection,
                 "CREATE TABLE jobs (id INT PRIMARY KEY, owner INT, c CHAR(1), s TIMESTAMP, d DOUBLE PRECISION)");
         run(connection, "CREATE INDEX few ON jobs (owner) WHERE " + condition);
-        run(connection, "INSERT INTO jobs VALUES (1, 7, 'x', '2024-05-17', 1), (2, 7, 'y', '2024-05-18', 2)");
+        run(connection, "INSERT INTO jobs VALUES (1, 7, 'x', '2024-05-17', 1), (2, 8, 'y', '2024-05-18', 2)");
 
         try (Connection withoutScans = DriverManager.getConnection(
                         url.replace("Europe/Berlin", "UTC") + "&dialect=postgresql&scanLimitUnits=0");
@@ -127,6 +154,11 @@ class UnroundedValuesTest {
                 ResultSet rows = statement.executeQuery("SELECT id FROM jobs WHERE owner = 7 AND " + condition)) {
             assertThat(rows.next() ? rows.getInt(1) : 0).isOne();
         }
+    }
+
+    private static String cost(Connection connection, String column, String value) throws SQLException {
+        String plan = run(connection, "EXPLAIN ANALYZE SELECT * FROM " + column + " = ?", value);
+        return plan.substring(plan.indexOf("actual:"), plan.indexOf(" returned"));
     }
 
     private String ids(String condition, Object... parameters) throws SQLException {
