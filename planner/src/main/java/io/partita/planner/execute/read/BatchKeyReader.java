@@ -101,18 +101,27 @@ final class BatchKeyReader {
                 && areOneValue(group.sorts(), arguments);
     }
 
+    /** Whether all are conversions of one argument, with one result. Two arguments may name two spellings on purpose. */
     private static boolean areOneValue(List<Scalar> candidates, Arguments arguments) {
         for (int place = 0; place < candidates.size(); place++) {
             Scalar value = compared(candidates.get(place));
-            if (Spread.isSpread(value)
-                    || (place > 0
-                            && !Objects.equals(
-                                    value.evaluate(Row.EMPTY, arguments),
-                                    compared(candidates.get(0)).evaluate(Row.EMPTY, arguments)))) {
+            if (Spread.isSpread(value) || (place > 0 && !repeats(value, compared(candidates.get(0)), arguments))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static boolean repeats(Scalar value, Scalar first, Arguments arguments) {
+        return source(value) instanceof Scalar.Argument argument
+                && argument.equals(source(first))
+                && Objects.equals(value.evaluate(Row.EMPTY, arguments), first.evaluate(Row.EMPTY, arguments));
+    }
+
+    private static Scalar source(Scalar value) {
+        return value instanceof Scalar.Call call && !call.operands().isEmpty()
+                ? source(call.operands().get(0))
+                : value;
     }
 
     private static boolean isAsWritten(SqlTable table, Item key, Arguments arguments) {

@@ -116,6 +116,18 @@ class UnroundedValuesTest {
     }
 
     @Test
+    void twoParametersForOneTimeLookUpAllItsSpellings() throws SQLException {
+        try (Connection sql = DriverManager.getConnection(url)) {
+            assertThat(run(
+                            sql,
+                            "EXPLAIN ANALYZE SELECT * FROM ticks WHERE s IN (?, ?)",
+                            "2024-05-17T10:00:00",
+                            "2024-05-17 10:00:00"))
+                    .contains("4 items read");
+        }
+    }
+
+    @Test
     void aRealStillDiffersFromTheDecimalThatItIsWrittenAs() throws SQLException {
         assertThat(List.of(ids("r = 0.1"), ids("r = '0.1'"), ids("r = 0.123456789")))
                 .containsExactly("", "3", "1");
