@@ -33,6 +33,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** The SQL of global tables, on two servers in this process. */
@@ -113,6 +115,27 @@ class GlobalTablesOverHttpTest {
         run(eu, "ALTER TABLE notes DROP REPLICA 'us'");
         Eventually.holds(() -> assertThat(run(us, "SHOW TABLES")).doesNotContain("notes"));
         assertThat(run(eu, "INSERT INTO notes (n) VALUES (7) RETURNING id")).containsExactly("100000003");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTableServesRangesInBothRegionsWhetherItWasOrderedBeforeItsReplicaOrAfter(boolean before) throws Exception {
+        String table = "ranked_" + before;
+        run(
+                us,
+                "CREATE TABLE " + table + " (id INT PRIMARY KEY) WITH (ordered = " + before + ")",
+                "INSERT INTO " + table + " SELECT g FROM GENERATE_SERIES(1, 30) g",
+                "ALTER TABLE " + table + " ADD REPLICA 'eu'",
+                "ALTER TABLE " + table + " SET (ordered = true)");
+        run(eu, "INSERT INTO " + table + " VALUES (31)");
+        String query = "SELECT id FROM " + table + " WHERE id > 28 ORDER BY id DESC";
+        for (Connection region : List.of(us, eu)) {
+            try (Connection withoutScans =
+                    DriverManager.getConnection(region.getMetaData().getURL() + "?scanPolicy=reject")) {
+                Eventually.holds(() -> assertThat(assertDoesNotThrow(() -> run(withoutScans, query)))
+                        .containsExactly("31", "30", "29"));
+            }
+        }
     }
 
     @Test
