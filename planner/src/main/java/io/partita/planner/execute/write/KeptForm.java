@@ -48,7 +48,11 @@ final class KeptForm {
      */
     @Nullable
     AttributeValue assumed(AttributeValue value, List<Condition> assumptions) {
-        if (isTimeForNumber(value)) {
+        if (value.type() == AttributeType.NULL && column.isRequired()) {
+            // Only a row can break NOT NULL, and there may be none.
+            assumptions.add(NEEDS_ITEM);
+            return null;
+        } else if (isTimeForNumber(value)) {
             assumptions.add(NEEDS_ITEM);
             return AttributeValue.of(0);
         } else if (value instanceof StringValue text && column.stored() == null && form.showsOtherThanText()) {
