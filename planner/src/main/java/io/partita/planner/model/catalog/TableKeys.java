@@ -10,6 +10,8 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.IndexBuckets;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +70,15 @@ public final class TableKeys {
         if (table.key().contains(PackedKey.ROW_ID)) {
             return List.of();
         }
-        return table.key().attributes().stream()
-                .flatMap(attribute -> Hidden.isName(attribute.name())
-                        ? columns(List.of(attribute), rules).stream()
-                        : Stream.of(attribute.name()))
-                .toList();
+        List<String> columns = new ArrayList<>();
+        for (KeyAttribute attribute : table.key().attributes()) {
+            if (Hidden.isName(attribute.name())) {
+                columns.addAll(columns(List.of(attribute), rules));
+            } else {
+                columns.add(attribute.name());
+            }
+        }
+        return Collections.unmodifiableList(columns);
     }
 
     /** The columns of the primary key that each of its hidden attributes holds. */

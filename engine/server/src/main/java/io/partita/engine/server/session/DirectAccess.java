@@ -3,6 +3,8 @@ package io.partita.engine.server.session;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
@@ -15,17 +17,13 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.item.LeadingKey;
+import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.ConditionKey;
-import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.session.StandingRights.Grounds;
 import io.partita.engine.server.session.StandingRights.Right;
-import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,9 +65,28 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
     }
 
     boolean allows(SnapshotRequest snapshot) {
-        return snapshot.indexes() != null
-                && snapshot.indexes().keySet().stream()
-                        .allMatch(table -> allows(Action.DESCRIBE_TABLE, table, null, List::of, false));
+        if (snapshot.indexes() == null) {
+            return false;
+        }
+        for (String table : snapshot.indexes().keySet()) {
+            if (!allows(Action.DESCRIBE_TABLE, table, null, List::of, false)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The right to put any row of a table covers the locks that writes take there. */
+    boolean allows(LockRequest request) {
+        for (Lock lock : request.locks()) {
+            boolean isOfWrite = lock.key() != null || lock.mode().isWeak();
+            if (!isOfWrite || !allows(Action.PUT_ITEM, lock.table(), null, List::of, true)) {
+                return new LockRights(tables.store(), tables.resources(), permission)
+                        .refused(request)
+                        .isEmpty();
+            }
+        }
+        return true;
     }
 
     boolean allows(TransactWriteRequest commit) {
@@ -80,30 +97,19 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
                                 && reads.scans().stream().allMatch(this::allows)));
     }
 
-    /** A decision that has not looked at the key of a write holds for all writes of that kind to its table. */
     boolean allowsEach(List<WriteRequest> writes, boolean inTransaction) {
-        Map<String, Set<Action>> forAnyKey = new HashMap<>();
         for (WriteRequest write : writes) {
-            Set<Action> known = forAnyKey.computeIfAbsent(write.table(), table -> EnumSet.noneOf(Action.class));
-            if (known.add(action(write)) && !allows(write, inTransaction, () -> known.remove(action(write)))) {
+            if (!allows(write, inTransaction)) {
                 return false;
             }
         }
         return true;
     }
 
-    boolean allows(WriteRequest write, boolean inTransaction) {
-        return allows(write, inTransaction, () -> {});
-    }
-
     /** The right to write a guard by itself depends on its whole key. */
-    private boolean allows(WriteRequest write, boolean inTransaction, Runnable onLookAtKey) {
-        Supplier<List<AttributeValue>> key = () -> {
-            onLookAtKey.run();
-            return partition(write);
-        };
+    boolean allows(WriteRequest write, boolean inTransaction) {
         return (inTransaction || !GuardOwners.isGuardTable(write.table()))
-                && allows(action(write), write.table(), null, key, inTransaction);
+                && allows(action(write), write.table(), null, () -> partition(write), inTransaction);
     }
 
     /** @param partitions the values of the partition key, or none if they are not known */
@@ -116,24 +122,15 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
         Right right = new Right(action, table, index, inTransaction);
         try {
             tables.states().checkUsable(table);
-            Grounds grounds = grounds(table);
-            return (grounds != null && standing.stands(right, grounds)) || decide(right, grounds, partitions);
+            return standing.stands(right, permission.ofUser()) || decide(right, partitions);
         } catch (ServiceException refused) {
             return false;
         }
     }
 
-    /** Null if a decision cannot be kept. The rights on guards depend on other tables too. */
-    private @Nullable Grounds grounds(String table) {
-        Permissions user = permission.ofUser();
-        TableDefinition definition = user == null || GuardOwners.isGuardTable(table)
-                ? null
-                : tables.store().knownDefinition(table);
-        return definition == null ? null : new Grounds(user, definition);
-    }
-
     /** @throws ServiceException if the policies refuse */
-    private boolean decide(Right right, @Nullable Grounds grounds, Supplier<List<AttributeValue>> partitions) {
+    private boolean decide(Right right, Supplier<List<AttributeValue>> partitions) {
+        Grounds grounds = standing.grounds(right.table(), permission.ofUser());
         AtomicBoolean asksForFact = new AtomicBoolean();
         AtomicBoolean lacksFact = new AtomicBoolean();
         permission.check(Access.of(right.action(), tables.resources().of(right.table(), right.index()), key -> {
@@ -148,7 +145,7 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
             }
             return known.stream().map(LeadingKey::text).distinct().toList();
         }));
-        if (grounds != null && !asksForFact.get() && grounds.areSameAs(grounds(right.table()))) {
+        if (grounds != null && !asksForFact.get()) {
             standing.keep(right, grounds);
         }
         return !lacksFact.get();

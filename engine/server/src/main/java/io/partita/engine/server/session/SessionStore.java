@@ -24,7 +24,6 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.server.error.ServiceException;
-import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.protocol.Observer;
@@ -61,7 +60,7 @@ final class SessionStore extends ForwardingStore {
     private final Origin origin;
     private final Supplier<@Nullable String> fence;
     private final boolean isSingleServer;
-    private final StandingRights rights = new StandingRights();
+    private final StandingRights rights;
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
 
     /** Who makes the calls, and who is told of them. */
@@ -73,6 +72,7 @@ final class SessionStore extends ForwardingStore {
         this.tables = tables;
         this.origin = origin;
         this.fence = fence;
+        this.rights = new StandingRights(store);
         this.isSingleServer = store.capabilities().isEmbedded();
     }
 
@@ -175,9 +175,7 @@ final class SessionStore extends ForwardingStore {
                 ? store.lock(request)
                 : call(
                         "LockItems",
-                        access -> new LockRights(store, tables.resources(), access.permission())
-                                .refused(request)
-                                .isEmpty(),
+                        access -> access.allows(request),
                         () -> store.lock(request),
                         () -> super.lock(request));
     }

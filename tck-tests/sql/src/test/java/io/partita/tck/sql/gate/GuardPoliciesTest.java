@@ -8,6 +8,8 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.packed.PackedBytes;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
@@ -214,6 +216,34 @@ class GuardPoliciesTest {
         assertThat(admin.sql("INSERT INTO staff VALUES ('boss', 2, 'a')")).startsWith("!55P03");
         admin.run("UPDATE staff SET mail = 'c' WHERE who = 'boss' AND id = 1");
         assertThat(ann.sql("COMMIT")).startsWith("!28000");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNewPolicyEndsTheRightsOfASessionOnGuards(boolean isOfGuards) throws IOException {
+        start("server", DESCRIBE, allow(ITEMS, "staff", ""));
+        String read = "SELECT \"partition\"" + guard();
+        assertThat(ann.sql(read)).isEqualTo("boss");
+        deny("'dynamodb:GetItem'", isOfGuards ? guards : "staff");
+        assertThat(ann.sql(read)).startsWith("!28000");
+    }
+
+    @Test
+    void aNewPolicyEndsTheRightOfASessionToLock() throws IOException {
+        start("server&writeLocks=true&lockTimeout=0", DESCRIBE, allow(ITEMS, "staff", ""));
+        String update = "UPDATE staff SET mail = 'c' WHERE who = 'boss' AND id = 1";
+        ann.run("BEGIN", update);
+        assertThat(admin.sql(update)).startsWith("!55P03");
+        ann.run("ROLLBACK");
+        deny("'dynamodb:PutItem','dynamodb:UpdateItem','dynamodb:DeleteItem'", "staff");
+        ann.run("BEGIN", update);
+        admin.run(update);
+    }
+
+    private void deny(String actions, String table) {
+        String policy = "{'Version':'2012-10-17','Statement':[{'Effect':'Deny','Principal':{'AWS':'arn:aws:iam::"
+                + ServerOptions.ACCOUNT + ":user/ann'},'Action':[" + actions + "],'Resource':'*'}]}";
+        store.updateTable(new TableUpdate.SetPolicy(table, ResourcePolicy.OF_TABLE, policy.replace('\'', '"'), null));
     }
 
     @Test
