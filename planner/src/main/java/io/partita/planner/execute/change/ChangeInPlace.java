@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
@@ -77,7 +78,7 @@ final class ChangeInPlace {
         this.added = hidden.get(false);
         this.staged = Stream.concat(
                         conversion.individual(),
-                        repairs || !rewrite.computed().isEmpty()
+                        repairs || !rewrite.computed().isEmpty() || replaceGuards(hidden.get(true))
                                 ? Stream.concat(
                                         hidden.get(true).stream(),
                                         target.rules().declarations().generated().keySet().stream())
@@ -85,6 +86,18 @@ final class ChangeInPlace {
                 .distinct()
                 .sorted()
                 .toList();
+    }
+
+    /** Whether an index of such attributes begins to stand for guards. An SDK's write to release 0.3.0 may have left them wrong. */
+    private boolean replaceGuards(List<String> hidden) {
+        TableDefinition former = before.definition();
+        return target.definition().indexes().stream()
+                .filter(index -> hidden.stream().anyMatch(index.key()::contains))
+                .anyMatch(index -> {
+                    List<AttributeValue> served =
+                            former.indexes().contains(index) ? UniqueIndexes.servedBy(former, index) : List.of();
+                    return !served.containsAll(UniqueIndexes.servedBy(target.definition(), index));
+                });
     }
 
     /** The constraints of one table whose guards another one does not have. */

@@ -8,10 +8,12 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +33,34 @@ public final class UniqueIndexes {
     /** The ids of the constraints that an index can serve. It has to be ordered, because that keeps older releases from opening its directory. */
     public static List<AttributeValue> servedBy(TableDefinition table, IndexDefinition index) {
         KeySchema key = index.key();
-        boolean isFit = index.isGlobal()
-                && key.ordered()
-                && key.partitions().size() == 1
-                && table.takesAnyIndexKeys()
-                && key.attributes().stream().allMatch(attribute -> isExactColumn(table, attribute));
+        boolean isFit = index.isGlobal() && key.ordered() && key.partitions().size() == 1 && table.takesAnyIndexKeys();
         return !isFit
                 ? List.of()
                 : uniques(table.rules())
-                        .filter(unique -> !unique.containsKey("condition") && areColumnsOf(key, unique.get("parts")))
+                        .filter(unique -> isKeyOf(unique, key, table))
                         .map(unique -> unique.get("id"))
                         .toList();
+    }
+
+    /** How many values each hidden attribute of the indexes of a table packs. */
+    public static Map<String, Integer> packedCounts(TableDefinition table) {
+        Map<String, Integer> counts = new HashMap<>();
+        packedKeys(table)
+                .forEach((name, key) ->
+                        counts.put(name, elements(key.get("parts")).size()));
+        return counts;
+    }
+
+    /** By attribute. Those of the primary key are left out, because the gate cannot make them agree with the columns. */
+    private static Map<String, Map<String, AttributeValue>> packedKeys(TableDefinition table) {
+        Map<String, Map<String, AttributeValue>> keys = new HashMap<>();
+        documents(table.rules().get("packed")).forEach(key -> {
+            if (key.get("attribute") instanceof AttributeValue.StringValue name
+                    && !table.key().contains(name.value())) {
+                keys.putIfAbsent(name.value(), key);
+            }
+        });
+        return keys;
     }
 
     /** Whether a table has the unique constraint of an id, and keeps it after a change that is under way. */
@@ -63,12 +82,16 @@ public final class UniqueIndexes {
 
     /** The unique constraints that have guards. A client can store any document as rules. */
     private static Stream<Map<String, AttributeValue>> uniques(Map<String, AttributeValue> rules) {
-        return elements(rules.get("constraints")).stream()
-                .flatMap(
-                        each -> each instanceof AttributeValue.MapValue map ? Stream.of(map.entries()) : Stream.empty())
+        return documents(rules.get("constraints"))
                 .filter(each -> AttributeValue.of("unique").equals(each.get("kind"))
                         && each.get("id") instanceof AttributeValue.NumberValue id
                         && id.value().signum() > 0);
+    }
+
+    private static Stream<Map<String, AttributeValue>> documents(@Nullable AttributeValue list) {
+        return elements(list).stream()
+                .flatMap(each ->
+                        each instanceof AttributeValue.MapValue map ? Stream.of(map.entries()) : Stream.empty());
     }
 
     private static List<AttributeValue> elements(@Nullable AttributeValue value) {
@@ -83,11 +106,31 @@ public final class UniqueIndexes {
                                 || EXACT_TEXT.matcher(column.typeName()).matches()));
     }
 
-    private static boolean areColumnsOf(KeySchema key, @Nullable AttributeValue parts) {
-        List<AttributeValue> texts = elements(parts);
-        return texts.size() == key.attributes().size()
-                && IntStream.range(0, texts.size())
-                        .allMatch(i -> isNameOf(key.attributes().get(i).name(), texts.get(i)));
+    /** Whether the attributes of a key hold the parts of a constraint in their order, and the first has its condition. */
+    private static boolean isKeyOf(Map<String, AttributeValue> unique, KeySchema key, TableDefinition table) {
+        Map<String, Map<String, AttributeValue>> packedKeys = packedKeys(table);
+        Iterator<AttributeValue> parts = elements(unique.get("parts")).iterator();
+        AttributeValue condition = unique.get("condition");
+        for (KeySchema.KeyAttribute attribute : key.attributes()) {
+            Map<String, AttributeValue> packed = packedKeys.getOrDefault(attribute.name(), Map.of());
+            boolean holdsParts = packed.isEmpty()
+                    ? isExactColumn(table, attribute) && parts.hasNext() && isNameOf(attribute.name(), parts.next())
+                    : goesOnWith(parts, elements(packed.get("parts")));
+            if (!holdsParts || !Objects.equals(condition, packed.get("condition"))) {
+                return false;
+            }
+            condition = null;
+        }
+        return !parts.hasNext();
+    }
+
+    private static boolean goesOnWith(Iterator<AttributeValue> parts, List<AttributeValue> expected) {
+        for (AttributeValue part : expected) {
+            if (!parts.hasNext() || !parts.next().equals(part)) {
+                return false;
+            }
+        }
+        return !expected.isEmpty();
     }
 
     private static boolean isNameOf(String column, AttributeValue sql) {

@@ -14,6 +14,7 @@ import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -63,7 +64,7 @@ class MixedHistoriesTest {
                             + table + " ON DELETE " + (seed % 3 == 0 ? "SET NULL" : "CASCADE")
                             + ", ends BIGINT, INDEX abc (a, b, c))" + " WITH (ttl = ends, ordered = "
                             + ((seed & 2) == 2) + ", constraints = '" + (isStrict ? "always" : "sql") + "')",
-                    "CREATE INDEX by_upper ON " + table + " (UPPER(mail))",
+                    "CREATE UNIQUE INDEX by_upper ON " + table + " (UPPER(mail))",
                     "CREATE INDEX partly ON " + table + " (b) WHERE c > 1");
             Clients.together(3, client -> {
                 Random random = new Random(3 * seed + client);
@@ -142,9 +143,12 @@ class MixedHistoriesTest {
             boolean isTaken = !at.sql("SELECT id FROM " + table + " WHERE mail = 'm" + i + "'")
                     .isEmpty();
             at.run("BEGIN");
-            assertThat(at.sql("INSERT INTO " + table + " (id, mail) VALUES (99, 'm" + i + "')"))
-                    .as(table)
-                    .matches(isTaken ? "!23505.*" : "");
+            for (String mail : List.of("M" + i, "m" + i)) {
+                assertThat(at.sql("INSERT INTO " + table + " (id, mail) VALUES (99, '" + mail + "')"))
+                        .as(table)
+                        .matches(isTaken ? "!23505.*" + (mail.startsWith("M") ? "by_upper" : "mail_key") + ".*" : "");
+                at.run("DELETE FROM " + table + " WHERE id = 99");
+            }
             if (at.sql("DELETE FROM " + table + " WHERE id = " + i + " RETURNING id")
                     .equals(Integer.toString(i))) {
                 assertThat(at.sql("SELECT id FROM " + table + " WHERE boss = " + i))

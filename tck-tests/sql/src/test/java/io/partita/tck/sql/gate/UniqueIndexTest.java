@@ -66,7 +66,10 @@ class UniqueIndexTest {
             m TEXT UNIQUE                                 | REPEAT('a', 1016) | REPEAT('a', 1016)   | REPEAT('a', 1015) | 1
             m TEXT UNIQUE                                 | REPEAT('a', 3000) | REPEAT('a', 3000)   | REPEAT('a', 3001) | 2
             m INT UNIQUE NULLS NOT DISTINCT               | NULL              | NULL                | 1                 | 1
-            m VARCHAR_IGNORECASE(9) UNIQUE                | 'A'               | 'a'                 | 'b'               | 2
+            m VARCHAR_IGNORECASE(9) UNIQUE                | 'A'               | 'a'                 | 'b'               | 0
+            m BOOLEAN UNIQUE                              | TRUE              | TRUE                | FALSE             | 0
+            m INT, n TEXT, o TIME, UNIQUE (m, n, o)       | 1, '', '10:00'    | 1, '', '10:00:00'   | 1, '', '11:00'    | 0
+            m BOOLEAN UNIQUE NULLS NOT DISTINCT           | NULL              | NULL                | TRUE              | 0
             m TIME UNIQUE                                 | '10:00'           | '10:00:00'          | '11:00'           | 2
             """)
     void aValueHasAGuardOnlyIfItsEntryCannotStandForIt(
@@ -106,6 +109,56 @@ class UniqueIndexTest {
             other.run("INSERT INTO desks VALUES (2, 7)");
             assertThat(other.sql("INSERT INTO users VALUES (0, 7, 0)")).startsWith(TAKEN);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            (LOWER(m))                | 'A', 2 | 'b', 1
+            (m) WHERE n > 0           | 'a', 2 | 'a', 0
+            (n, LOWER(m))             | 'A', 1 | 'a', 2
+            (LOWER(m), n) WHERE n > 0 | 'A', 1 | 'a', 2
+            (LENGTH(m), (n * n), m)   | 'a', -1 | 'b', 1
+            """)
+    void hiddenKeysStandForGuardsThroughChanges(String key, String equal, String other) {
+        // These two come first, and lack rows or tell equal values apart.
+        clients.run(
+                "CREATE TABLE users (id INT PRIMARY KEY, m TEXT, n INT)",
+                "CREATE INDEX a ON users (LOWER(m)) WHERE n > 9",
+                "CREATE INDEX b ON users (m, n, id) WHERE n > 0",
+                "CREATE UNIQUE INDEX by_m ON users " + key);
+        clients.put("users", "id=1 m=a n=1");
+        String duplicate = "INSERT INTO users VALUES (3, " + equal + ")";
+        for (String changes : List.of(
+                "INSERT INTO users VALUES (2, " + other + ")",
+                "CHECK TABLE users",
+                "ALTER TABLE users RENAME COLUMN m TO k",
+                "ALTER TABLE users ALTER COLUMN n TYPE BIGINT",
+                "ALTER INDEX by_m SET (ordered = false); ALTER INDEX by_m SET (ordered = true)",
+                "BACKUP TABLE users AS 'night'; DROP TABLE users; RESTORE TABLE users AS users FROM BACKUP 'night'",
+                "BEGIN; DELETE FROM users WHERE id = 1; INSERT INTO users VALUES (4, 'a', 1); COMMIT")) {
+            clients.run(changes.split("; ", -1));
+            Clients.eventually(() -> assertThat(storedGuards()).as(changes).isZero());
+            assertThat(clients.sql(duplicate)).as(changes).startsWith(TAKEN);
+        }
+        clients.run("UPDATE users SET k = NULL WHERE id = 4", duplicate);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INDEX by_m", "TABLE users"})
+    void aConversionMendsTheHiddenKeysThatAnOlderEngineHasLeft(String converted) {
+        clients.run(
+                "CREATE TABLE users (id INT PRIMARY KEY, m TEXT) WITH (ordered = false)",
+                "CREATE UNIQUE INDEX by_m ON users (LOWER(m))",
+                "INSERT INTO users VALUES (1, 'a')");
+        store.write(new WriteRequest.Put(
+                "users",
+                Item.of(Map.of("id", AttributeValue.of(1), "m", AttributeValue.of("a"))),
+                WriteOptions.DEFAULT));
+        assertThat(storedGuards()).isOne();
+
+        clients.run("ALTER " + converted + " SET (ordered = true)");
+        Clients.eventually(() -> assertThat(storedGuards()).isZero());
+        assertThat(clients.sql("INSERT INTO users VALUES (2, 'A')")).startsWith(TAKEN);
     }
 
     @Test

@@ -32,7 +32,8 @@ public final class IndexedGuards {
     private final Map<Integer, Served> byGuardTable;
 
     /** A guard table, the table that holds it, and the indexes of that table by the ids of the constraints that they serve. */
-    private record Served(Table guards, Table owner, Map<AttributeValue, Index> indexes) {}
+    private record Served(
+            Table guards, Table owner, Map<AttributeValue, Index> indexes, Map<String, Integer> packedCounts) {}
 
     private IndexedGuards(Map<Integer, Served> byGuardTable) {
         this.byGuardTable = byGuardTable;
@@ -47,7 +48,11 @@ public final class IndexedGuards {
                 // No index has all values of a guard table that two tables claim.
                 all.put(
                         guards.id(),
-                        new Served(guards, owner, all.containsKey(guards.id()) ? Map.of() : indexes(owner)));
+                        new Served(
+                                guards,
+                                owner,
+                                all.containsKey(guards.id()) ? Map.of() : indexes(owner),
+                                UniqueIndexes.packedCounts(owner.definition())));
             }
         }
         all.values().removeIf(served -> served.indexes().isEmpty());
@@ -109,7 +114,8 @@ public final class IndexedGuards {
         }
         List<AttributeValue> parts = UnpackedKey.of(packed);
         Index index = parts.isEmpty() ? null : served.indexes().get(parts.get(0));
-        KeyRange entries = index == null ? null : entries(index.keyspace(), parts.subList(1, parts.size()));
+        KeyRange entries =
+                index == null ? null : entries(index.keyspace(), parts.subList(1, parts.size()), served.packedCounts());
         return entries == null
                 ? null
                 : new IndexedValue(served.guards().items(), packed, served.owner(), index.keyspace(), entries);
@@ -120,16 +126,27 @@ public final class IndexedGuards {
         return range.isOfOneHash() ? valueOf(range.from()) : null;
     }
 
-    /** Returns null if one of the values is NULL, or has a type for which the index has no entry. */
-    private static @Nullable KeyRange entries(Keyspace index, List<AttributeValue> values) {
-        List<KeySchema.KeyAttribute> attributes = index.key().attributes();
-        if (values.size() != attributes.size()) {
-            return null;
-        }
-        for (int i = 0; i < values.size(); i++) {
-            if (values.get(i).type() != attributes.get(i).type()) {
+    /** Returns null if the value of a plain column is NULL, or has a type for which the index has no entry. */
+    private static @Nullable KeyRange entries(
+            Keyspace index, List<AttributeValue> parts, Map<String, Integer> packedCounts) {
+        List<AttributeValue> values = new ArrayList<>();
+        int next = 0;
+        for (KeySchema.KeyAttribute attribute : index.key().attributes()) {
+            int end = next + packedCounts.getOrDefault(attribute.name(), 1);
+            if (end > parts.size()) {
                 return null;
             }
+            AttributeValue value = packedCounts.containsKey(attribute.name())
+                    ? PackedBytes.ofScalars(parts.subList(next, end))
+                    : parts.get(next);
+            if (value.type() != attribute.type()) {
+                return null;
+            }
+            values.add(value);
+            next = end;
+        }
+        if (next < parts.size()) {
+            return null;
         }
         KeyBuffer prefix = index.begin(values.get(0));
         values.subList(1, values.size()).forEach(value -> KeyEncoding.append(prefix, value));
