@@ -340,6 +340,21 @@ public final class Replica implements StateMachine {
     }
 
     @Override
+    public void expect(List<Command> commands) {
+        List<byte[]> keys = new ArrayList<>(commands.size());
+        for (Command command : commands) {
+            if ((command instanceof Stamped stamped ? stamped.command() : command) instanceof ItemCommand write) {
+                keys.add(write.storageKey());
+            }
+        }
+        try {
+            writes.fetch(keys);
+        } catch (StoreException unreadable) {
+            // Each command then reads its own row, and only those of damaged rows fail.
+        }
+    }
+
+    @Override
     public Result stage(long index, Command command) {
         int position = writes.position();
         try {

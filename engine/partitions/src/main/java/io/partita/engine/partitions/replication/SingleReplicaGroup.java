@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class SingleReplicaGroup implements ReplicationGroup {
     private static final int SPINS = 100;
 
+    /** The rows of fewer commands are read as fast one by one. */
+    private static final int LEAST_EXPECTED = 32;
+
     private final StateMachine machine;
     private final GroupLimits limits;
     private final Queue<PendingCommand> queue = new ArrayDeque<>();
@@ -188,6 +191,9 @@ public final class SingleReplicaGroup implements ReplicationGroup {
             return;
         }
         try {
+            if (group.size() >= LEAST_EXPECTED) {
+                machine.expect(group.stream().map(PendingCommand::command).toList());
+            }
             long index = machine.appliedIndex();
             boolean lazily = true;
             for (PendingCommand pending : group) {

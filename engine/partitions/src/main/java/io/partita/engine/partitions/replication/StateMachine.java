@@ -2,6 +2,7 @@ package io.partita.engine.partitions.replication;
 
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import java.util.List;
 
 /**
  * What a log is applied to. Commands are staged one after the other and committed together; one thread at a time
@@ -11,6 +12,9 @@ public interface StateMachine {
 
     /** The index of the last command that has been committed. */
     long appliedIndex();
+
+    /** Announces the commands of the next batch, so that their rows can be read together. It changes no result. Nothing may be staged. */
+    default void expect(List<Command> commands) {}
 
     /**
      * Applies a command so that only commands staged later see its effect, until it is committed.

@@ -119,6 +119,26 @@ final class ReplicaTest {
     }
 
     @Test
+    void expectedCommandsSeeStoredRowsAndEachOther() {
+        createTable();
+        Item stored = Samples.item("pk", "a", "sk", 1, "v", 1);
+        Item changed = Samples.item("pk", "a", "sk", 1, "v", 2);
+        Item added = Samples.item("pk", "b", "sk", 1);
+        apply(put(stored, null));
+        List<Command> commands = List.of(put(changed, null), put(added, null), put(stored, null), put(added, null));
+
+        replica.expect(commands);
+        List<@Nullable Item> before = new ArrayList<>();
+        for (Command command : commands) {
+            before.add(((Result.Written) replica.stage(3L + before.size(), command)).before());
+        }
+        replica.commit(6, false);
+
+        assertThat(before).containsExactly(stored, null, changed, added);
+        assertThat(size().items()).isEqualTo(2);
+    }
+
+    @Test
     void nothingIsVisibleBeforeTheCommit() {
         createTable();
         ItemCommand put = put(Samples.item("pk", "a", "sk", 1), null);

@@ -25,7 +25,10 @@ public final class StagedWrites {
 
     private final OrderedStore store;
     private final WriteBatch batch = new WriteBatch();
+
+    /** The last change of each key. A row that was fetched counts as a change to what it is. */
     private Map<Key, WriteBatch.Change> latest = new HashMap<>();
+
     private final List<WriteBatch.Change> ranges = new ArrayList<>();
     private int lookedUp;
 
@@ -50,7 +53,7 @@ public final class StagedWrites {
 
     public byte @Nullable [] get(byte[] key) {
         List<WriteBatch.Change> changes = batch.changes();
-        if (!changes.isEmpty()) {
+        if (!changes.isEmpty() || !latest.isEmpty()) {
             for (; lookedUp < changes.size(); lookedUp++) {
                 WriteBatch.Change change = changes.get(lookedUp);
                 if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
@@ -68,6 +71,16 @@ public final class StagedWrites {
             }
         }
         return store.get(key);
+    }
+
+    /** Reads rows together that {@link #get} is about to be asked for. Nothing may be staged. */
+    public void fetch(List<byte[]> keys) {
+        List<byte @Nullable []> values = store.multiGet(keys);
+        for (int i = 0; i < keys.size(); i++) {
+            byte[] value = values.get(i);
+            WriteBatch.Kind kind = value == null ? WriteBatch.Kind.DELETE : WriteBatch.Kind.PUT;
+            latest.put(new Key(keys.get(i)), new WriteBatch.Change(kind, keys.get(i), value));
+        }
     }
 
     /** The number in a row, or 0 if there is no row. */
