@@ -38,17 +38,17 @@ final class RowCache {
     /** Larger rows gain little by being cached. */
     private static final int MAX_ROW_BYTES = 64 << 10;
 
-    private final Cache<RowKey, Row> rows;
+    private final Cache<RowKey, CachedRow> rows;
     private final boolean enabled;
     private final AtomicLongArray stripes = new AtomicLongArray(STRIPES);
     /** Odd during a commit, and another number after it. */
     private volatile long commits;
 
     /** The rows that the running commit has emptied. For the committing thread. */
-    private Map<RowKey, Row> emptied = new HashMap<>();
+    private Map<RowKey, CachedRow> emptied = new HashMap<>();
 
     /** The place of a value. A commit reuses it for a value of the same length, which spares the cache a removal and an insertion. */
-    private static final class Row {
+    private static final class CachedRow {
         private final int length;
 
         /** Null while a commit changes it. */
@@ -57,7 +57,7 @@ final class RowCache {
         /** What that commit leaves, or null if the row has to go. For the committing thread. */
         private byte @Nullable [] next;
 
-        Row(byte[] value) {
+        CachedRow(byte[] value) {
             this.length = value.length;
             this.value = value;
         }
@@ -67,14 +67,14 @@ final class RowCache {
         enabled = maxBytes > 0;
         rows = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
-                .weigher((RowKey key, Row row) -> ROW_OVERHEAD_BYTES + key.bytes().length + row.length)
+                .weigher((RowKey key, CachedRow row) -> ROW_OVERHEAD_BYTES + key.bytes().length + row.length)
                 // Upkeep is a little work now and then; it needs no thread of its own.
                 .executor(Runnable::run)
                 .build();
     }
 
     byte @Nullable [] get(RowKey key) {
-        Row row = rows.getIfPresent(key);
+        CachedRow row = rows.getIfPresent(key);
         return row == null ? null : row.value;
     }
 
@@ -99,7 +99,7 @@ final class RowCache {
             return;
         }
         int stripe = stripe(key);
-        rows.asMap().computeIfAbsent(key, same -> stripes.get(stripe) == stamp ? new Row(value) : null);
+        rows.asMap().computeIfAbsent(key, same -> stripes.get(stripe) == stamp ? new CachedRow(value) : null);
     }
 
     /** Hides what a batch is about to change, and keeps it out until {@link #end}. */
@@ -117,7 +117,7 @@ final class RowCache {
 
     private void empty(RowKey key, byte @Nullable [] next) {
         beginStripe(stripe(key));
-        Row row = rows.getIfPresent(key);
+        CachedRow row = rows.getIfPresent(key);
         if (row == null) {
             // Unlike the lookup, the removal waits for a reader that is leaving the row.
             rows.invalidate(key);
@@ -129,13 +129,13 @@ final class RowCache {
         }
     }
 
-    private void refill(RowKey key, Row row, byte @Nullable [] value) {
+    private void refill(RowKey key, CachedRow row, byte @Nullable [] value) {
         if (value == null || value.length > MAX_ROW_BYTES) {
             rows.invalidate(key);
         } else if (value.length == row.length) {
             row.value = value;
         } else {
-            rows.put(key, new Row(value));
+            rows.put(key, new CachedRow(value));
         }
     }
 
