@@ -42,6 +42,14 @@ class RoundTripTest {
                 "SELECT DISTINCT ON ((SELECT 1)) a FROM t",
                 "SELECT DISTINCT ON (a) [] FROM t",
                 "SELECT VALUE (NOT ilike.a) FROM t",
+"SELECT 1 WINDOW w AS (update PARTITION BY remove(a))",
+"SELECT 1 WINDOW v AS (ORDER BY (SELECT 1)), w AS (update ORDER BY remove)",
+"WITH a AS (SELECT 1) SELECT 1 WINDOW w AS (update ROWS remove PRECEDING)",
+"SELECT 1 WINDOW w AS (update), remove AS ()",
+"CREATE TABLE t (a INT GENERATED ALWAYS AS (update + remove) STORED)",
+"WITH a AS (SELECT 1), b (c) AS (UPDATE rows REMOVE preceding RETURNING k) SELECT * FROM b",
+"WITH RECURSIVE a AS (SELECT 1 k) CYCLE k SET c USING p, b AS (DELETE FROM t) SELECT 1",
+"WITH a AS (UPDATE public.t AS u SET b = 1 RETURNING k) SELECT * FROM a",
                 "SELECT a FROM t WHERE b IS NUMBER SET QUALIFY RANK() OVER () = 1",
                 "SELECT * FROM (WITH a AS (SELECT 1), unnest (x) AS (SELECT 2) SELECT * FROM a) d"
             })

@@ -297,18 +297,38 @@ final class ContextualWords {
             case PartitaLexer.DELETE -> next == PartitaLexer.FROM || next == PartitaLexer.HINT_OPEN;
             case PartitaLexer.UPDATE ->
                 next == PartitaLexer.HINT_OPEN
-                        || IntStream.rangeClosed(at + 2, at + 4)
+                        || IntStream.rangeClosed(at + 2, at + 6)
                                 .map(tokens::type)
                                 .anyMatch(type -> type == PartitaLexer.SET || type == PartitaLexer.REMOVE);
             default -> false;
         };
     }
 
+    /** A window and a generated column stand in parentheses after AS too, and may begin with a name such as {@code update}. */
     private static boolean opensCommonTable(TokenList tokens, int at) {
         int before = tokens.type(at - 1);
-        return before == PartitaLexer.AS
-                || before == PartitaLexer.MATERIALIZED
-                || before == PartitaLexer.NOT_MATERIALIZED;
+        if (before != PartitaLexer.AS) {
+            return before == PartitaLexer.MATERIALIZED || before == PartitaLexer.NOT_MATERIALIZED;
+        }
+        int name = tokens.type(at - 2) == PartitaLexer.RPAREN ? lastOpener(tokens, at - 2) - 1 : at - 2;
+        return switch (tokens.type(name - 1)) {
+            case PartitaLexer.WITH, PartitaLexer.WRITE_WITH, PartitaLexer.HINT_CLOSE, PartitaLexer.RECURSIVE -> true;
+            case PartitaLexer.COMMA -> tokens.type(lastOpener(tokens, name - 1)) == PartitaLexer.QUERY_OPEN;
+            default -> false;
+        };
+    }
+
+    /** Where the last pair of parentheses that ends at or before an index begins, or -1. */
+    private static int lastOpener(TokenList tokens, int end) {
+        for (int at = end, depth = 0; at >= 0 && depth >= 0; at--) {
+            int type = tokens.type(at);
+            if (type == PartitaLexer.RPAREN) {
+                depth++;
+            } else if ((type == PartitaLexer.LPAREN || type == PartitaLexer.QUERY_OPEN) && --depth == 0) {
+                return at;
+            }
+        }
+        return -1;
     }
 
     static boolean beginsQuery(int type) {
