@@ -161,7 +161,12 @@ public final class Scheduler implements Waiting {
         return answer.get();
     }
 
-    /** Waits for the end of a future. */
+    @Override
+public void awaitAtMost(CompletableFuture<?> end, Duration time) {
+until(end, time, "an answer");
+}
+
+/** Waits for the end of a future. */
     public void until(CompletableFuture<?> done) {
         if (!done.isDone()) {
             Activity self = self();

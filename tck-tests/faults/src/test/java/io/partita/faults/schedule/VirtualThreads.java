@@ -1,5 +1,6 @@
 package io.partita.faults.schedule;
 
+import java.util.concurrent.CompletableFuture;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ErrorCode;
@@ -73,6 +74,11 @@ public final class VirtualThreads implements NodeScheduler {
     public <T extends @Nullable Object> T await(Pending<T> answer) {
         return scheduler.await(answer);
     }
+
+@Override
+public void awaitAtMost(CompletableFuture<?> end, Duration time) {
+scheduler.awaitAtMost(end, time);
+}
 
     @Override
     public void stop() {

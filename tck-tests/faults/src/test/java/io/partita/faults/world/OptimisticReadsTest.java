@@ -45,6 +45,11 @@ final class OptimisticReadsTest {
     }
 
     @Test
+void aCrowdOfReadersSeesStatesOfItsTime() {
+Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("chain.seeds", 2))).forEach(seed -> assertThat(ChainWorld.live(seed, Defect.NONE, 8)).as("seed " + seed).isGreaterThan(100));
+}
+
+@Test
     void aBlindCheckIsFound() {
         isFound(new BlindCheck(), 1);
     }

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.cluster.replicaset.SharedChecks;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -26,6 +27,7 @@ final class ClusterReplicaSets implements ReplicaSets {
     private final Supplier<ClusterState> state;
     private final List<ReplicaLocation> contacts;
     private final CallerContext caller;
+private final SharedChecks shared;
     private final Map<Integer, RemoteReplicaSet> sets = new ConcurrentHashMap<>();
 
     /** Members, and the state from which they were taken. */
@@ -36,6 +38,7 @@ final class ClusterReplicaSets implements ReplicaSets {
         this.state = state;
         this.contacts = contacts;
         this.caller = caller;
+this.shared = new SharedChecks(checks -> confirm(checks, false), caller.patience().waiting());
     }
 
     @Override
@@ -48,7 +51,12 @@ final class ClusterReplicaSets implements ReplicaSets {
         return new CheckRound(this::remote, caller).start(checks);
     }
 
-    RemoteReplicaSet remote(int id) {
+    @Override
+public boolean confirm(Map<Integer, ReadCheck> checks, boolean mayShare) {
+return mayShare ? shared.pass(checks) : ReplicaSets.super.confirm(checks, false);
+}
+
+RemoteReplicaSet remote(int id) {
         RemoteReplicaSet known = sets.get(id);
         if (known != null) {
             return known;

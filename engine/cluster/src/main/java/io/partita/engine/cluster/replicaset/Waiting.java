@@ -1,5 +1,9 @@
 package io.partita.engine.cluster.replicaset;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import io.partita.engine.api.Pending;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -25,4 +29,15 @@ public interface Waiting {
 
     /** Waits for an answer that allows {@link Pending#get} at once, and returns it or throws its failure. */
     <T extends @Nullable Object> T await(Pending<T> answer);
+
+    /** Waits until a future has ended in any way, or the time is up. A simulation overrides this. */
+    default void awaitAtMost(CompletableFuture<?> end, Duration time) {
+        try {
+            end.get(time.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException interruption) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException | TimeoutException failedOrLate) {
+            // The caller looks at the future.
+        }
+    }
 }

@@ -38,6 +38,21 @@ public final class KeyRanges {
         return new KeyRanges(Collections.unmodifiableList(merged));
     }
 
+    public KeyRanges union(KeyRanges other) {
+        List<KeyRange> both = new ArrayList<>(ranges);
+        both.addAll(other.ranges);
+        return of(both);
+    }
+
+    /** The bytes of all its bounds. */
+    public long keyBytes() {
+        long bytes = 0;
+        for (KeyRange range : ranges) {
+            bytes += range.from().length + range.to().length;
+        }
+        return bytes;
+    }
+
     /** The ranges, in order. */
     public List<KeyRange> list() {
         return ranges;

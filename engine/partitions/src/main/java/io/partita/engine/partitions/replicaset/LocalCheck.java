@@ -30,18 +30,20 @@ final class LocalCheck {
     /** Above this, it is cheaper to ask what became of the transactions than to look at each locked item. */
     private static final int MOST_EXAMINED_LOCKS = 256;
 
-    private final Replica replica;
+    private final ReadCheck check;
+private final Replica replica;
     private final Catalog catalog;
     private final @Nullable LockedReads locked;
 
     /** @param locked null if the caller has found no lock after the barrier */
-    LocalCheck(Replica replica, @Nullable LockedReads locked) {
+    LocalCheck(ReadCheck check, Replica replica, @Nullable LockedReads locked) {
+this.check = check;
         this.replica = replica;
         this.catalog = replica.catalog();
         this.locked = locked;
     }
 
-    boolean passes(ReadCheck check) {
+    boolean passes() {
         return check.reads().stream().allMatch(this::isCurrent)
                 && check.sources().stream().allMatch(this::isCurrent);
     }
@@ -51,7 +53,7 @@ final class LocalCheck {
             return false;
         }
         KeyRanges ranges = ServedRanges.withItems(catalog, read.ranges().list());
-        finishCommitted(ranges, (before, after) -> true);
+        if (!finishCommitted(ranges, (before, after) -> true)) { return false; }
         List<RecentChanges.Batch> later = replica.recent().after(read.since());
         return later != null
                 && later.stream().noneMatch(batch -> batch.keys().stream().anyMatch(ranges::contains));
@@ -73,7 +75,7 @@ final class LocalCheck {
         }
         BiPredicate<@Nullable Item, @Nullable Item> matters =
                 (before, after) -> indexes.stream().anyMatch(index -> changes(source.entries(), index, before, after));
-        finishCommitted(source.items(), matters);
+        if (!finishCommitted(source.items(), matters)) { return false; }
         List<RecentChanges.Batch> later = replica.recent().after(source.since());
         return later != null
                 && later.stream()
@@ -104,22 +106,19 @@ final class LocalCheck {
         return ranges.list().stream().allMatch(range -> ServedRanges.isServed(catalog, replica.replicaSetId(), range));
     }
 
-    /** Turns the committed transactions that matter to the read into recent changes. */
-    private void finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
-        if (locked == null) {
-            return;
-        }
-        int locks = replica.prepared().count();
-        if (locks > MOST_EXAMINED_LOCKS) {
-            locked.finishCommitted(items);
-        } else if (locks > 0) {
-            locked.finishCommitted(KeyRanges.of(
+    /** Turns the committed transactions that matter to the read into recent changes. Returns false if the check may not wait for that. */
+private boolean finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
+int locks = replica.prepared().count();
+if (locked == null || locks == 0) { return true; }
+KeyRanges doubtful = locks > MOST_EXAMINED_LOCKS ? items : KeyRanges.of(
                     replica.prepared().matching(key -> items.contains(key) && mayChange(key, matters)).values().stream()
                             .flatMap(List::stream)
                             .map(KeyRange::ofKey)
-                            .toList()));
-        }
-    }
+                            .toList());
+if (check.isShared()) { return doubtful.isEmpty(); }
+locked.finishCommitted(doubtful);
+return true;
+}
 
     /** A lock that has just left the store counts too, because its change may not be recorded yet. */
     private boolean mayChange(byte[] storageKey, BiPredicate<@Nullable Item, @Nullable Item> matters) {

@@ -393,7 +393,7 @@ public final class LocalReplicaSet implements ReplicaSet {
             barrier.run();
             Replica now = replica.get();
             // A replica that a snapshot has replaced meanwhile lacks the latest changes.
-            return new LocalCheck(now, wasUnlocked ? null : locked).passes(check) && now.equals(replica.get());
+            return new LocalCheck(check, now, wasUnlocked ? null : locked).passes() && now.equals(replica.get());
         });
     }
 

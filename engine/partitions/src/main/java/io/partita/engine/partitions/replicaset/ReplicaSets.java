@@ -22,4 +22,18 @@ public interface ReplicaSets {
         checks.forEach((id, check) -> answers.add(set(id).check(check)));
         return answers;
     }
+
+    /**
+     * Whether all checks of an optimistic read pass.
+     *
+     * @param mayShare whether they may wait a moment, to be sent with those of other reads
+     */
+    default boolean confirm(Map<Integer, ReadCheck> checks, boolean mayShare) {
+        // Every check runs to its end, because it finishes the transactions that would overtake the next attempt.
+        boolean isConfirmed = true;
+        for (Pending<Boolean> answer : check(checks)) {
+            isConfirmed &= answer.get();
+        }
+        return isConfirmed;
+    }
 }

@@ -174,13 +174,8 @@ final class ReadAttempt {
 
     /** Asks all replica sets at once whether the reads are still current. */
     boolean isConfirmed() {
-        List<Pending<Boolean>> answers = sets.check(checks());
-        // Every check runs to its end, because it finishes the transactions that would overtake the next attempt.
-        boolean isConfirmed = true;
-        for (Pending<Boolean> answer : answers) {
-            isConfirmed &= answer.get();
-        }
-        return isConfirmed;
+        // A read that was overtaken once would spoil the round of others, and has no time to lose.
+        return sets.confirm(checks(), !isAtLeaders);
     }
 
     private synchronized Map<Integer, ReadCheck> checks() {
