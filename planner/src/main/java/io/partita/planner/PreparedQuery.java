@@ -234,8 +234,9 @@ public final class PreparedQuery {
             engine.catalog().invalidate(writing.write().table().name());
         }
         if (!(plan instanceof Plan.Writing writing)
+                || contention != null
                 || !writing.write().table().definition().rules().isEmpty()) {
-            // The table that has changed may be a parent or a child.
+            // The table that has changed may be a parent, a child, or one that the statement reads.
             engine.catalog().invalidateAll();
         }
         return contention == null ? new Contention(engine.pause(), execution) : contention;

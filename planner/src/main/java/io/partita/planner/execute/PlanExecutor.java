@@ -39,6 +39,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.PlanAccesses;
 import io.partita.planner.model.plan.RowNode;
@@ -354,7 +355,7 @@ public final class PlanExecutor {
             for (TableAccess access : accesses.all()) {
                 access.path()
                         .targets()
-                        .forEach(target -> transaction.checkColumns(target.table(), catalog, context.execution()));
+                        .forEach(target -> transaction.checkColumns(target, catalog, context.execution()));
             }
         }
         if (!hasSnapshots) {
@@ -410,7 +411,7 @@ public final class PlanExecutor {
         if (transaction != null) {
             transaction.beginWrite(execution);
             if (transaction.readsEarlierState(true)) {
-                transaction.checkColumns(write.table(), catalog, execution);
+                transaction.checkColumns(new AccessPath.Target(write.table(), null), catalog, execution);
             }
         }
     }

@@ -108,7 +108,8 @@ final class ConstraintAlterations {
                             columns.stream().map(RuleText::ofName).toList(),
                             null,
                             false,
-                            unique.nullsAreEqual()),
+                            unique.nullsAreEqual(),
+                            false),
                     true,
                     clause.position());
         } else if (rule instanceof ConstraintClause.Check check) {
@@ -140,7 +141,8 @@ final class ConstraintAlterations {
                                 .map(where -> draft.text(where, true, true))
                                 .orElse(null),
                         true,
-                        index.nullsAreEqual()),
+                        index.nullsAreEqual(),
+                        false),
                 true,
                 index.position());
     }

@@ -53,9 +53,7 @@ final class DraftResult {
         this.key = KeyLayout.schema(draft);
         this.referrers = Referrers.of(draft);
         new TableOrdering(draft, indexes).serve(key, position);
-        draft.constraints.stream()
-                .filter(TableConstraint.Unique.class::isInstance)
-                .forEach(unique -> indexes.serve((TableConstraint.Unique) unique, position));
+        indexes.serveUniques(position);
         indexes.followKey(key);
         indexes.checkCount(position);
         draft.packed
@@ -173,7 +171,9 @@ final class DraftResult {
         } else if (constraint.id() != TableConstraint.NO_GUARDS
                 && !draft.rebuilt.contains(constraint.name())
                 && !movesRows()) {
-            return losesIndex(constraint) ? constraint.with(constraint.name(), draft.nextId()) : constraint;
+            return losesIndex(constraint) || becomesUnindexed(constraint)
+                    ? constraint.with(constraint.name(), draft.nextId())
+                    : constraint;
         } else if (constraint instanceof ForeignKey foreign) {
             return foreign.from(foreign.columns(), !isKeyPrefix(foreign)).with(foreign.name(), draft.nextId());
         }
@@ -188,6 +188,14 @@ final class DraftResult {
                         .anyMatch(index -> !draft.indexes.contains(index)
                                 && UniqueIndexes.servedBy(draft.before.definition(), index)
                                         .contains(AttributeValue.of(constraint.id())));
+    }
+
+    /** Queries are going to trust its guards, which lack the rows that SDKs wrote to release 0.3.0. */
+    private boolean becomesUnindexed(TableConstraint constraint) {
+        return draft.before != null
+                && constraint instanceof TableConstraint.Unique unique
+                && unique.isUnindexed()
+                && draft.before.unindexedUniques().stream().noneMatch(former -> former.id() == unique.id());
     }
 
     /** Whether the children of a parent are a range of the table's key. Values with several spellings are not. */

@@ -14,6 +14,7 @@ import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -139,8 +140,43 @@ final class IndexAlterations {
                                         && draft.find(path.root()).isEmpty()));
     }
 
+    /** Gives each unique constraint its index, or takes it away if the table has {@code unique_indexes = false}. */
+    void serveUniques(Position position) {
+        boolean hasIndexes = TableTraits.indexesUniques(draft.options);
+        if (!hasIndexes && !draft.isSqlTable()) {
+            throw Refusal.invalid(
+                    "unique_indexes = false needs a SQL table, and \"" + draft.name
+                            + "\" is a document table; leave the option out",
+                    position);
+        }
+        for (int i = 0; i < draft.constraints.size(); i++) {
+            if (draft.constraints.get(i) instanceof TableConstraint.Unique unique) {
+                boolean keepsIndex = hasIndexes || unique.isIndex() || !unique.isEnforced();
+                if (keepsIndex) {
+                    serve(unique, position);
+                } else {
+                    dropIndexOf(unique, position);
+                }
+                draft.constraints.set(i, unique.withUnindexed(!keepsIndex && DraftResult.needsGuards(draft, unique)));
+            }
+        }
+    }
+
+    private void dropIndexOf(TableConstraint.Unique unique, Position position) {
+        String name = TableKeys.indexName(unique.name());
+        boolean isOfUser = unique.isUnindexed()
+                || (unique.id() == TableConstraint.NO_GUARDS && DraftResult.needsGuards(draft, unique));
+        if (isOfUser && draft.indexes.stream().anyMatch(index -> index.name().equals(name))) {
+            throw Refusal.invalid(
+                    "the index " + name
+                            + " has the name of a unique constraint, and the table has unique_indexes = false; choose another name",
+                    position);
+        }
+        remove(name);
+    }
+
     /** Adds the index by which rows are found by their unique values, unless the table's key or an index of its name does that. */
-    void serve(TableConstraint.Unique unique, Position position) {
+    private void serve(TableConstraint.Unique unique, Position position) {
         String name = TableKeys.indexName(unique.name());
         boolean isKey = Set.copyOf(unique.parts())
                 .equals(draft.key.stream().map(RuleText::ofName).collect(Collectors.toSet()));

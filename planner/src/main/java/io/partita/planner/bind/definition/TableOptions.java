@@ -2,6 +2,7 @@ package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
 import io.partita.planner.model.catalog.NameCase;
@@ -20,6 +21,7 @@ final class TableOptions {
             new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice("constraints", GatedTables.OPTION, List.of("sql", GatedTables.ALWAYS)),
+            new Choice(TableTraits.UNIQUE_INDEXES_OPTION, TableTraits.UNIQUE_INDEXES_TAG, List.of("true", "false")),
             new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
     private TableOptions() {}
@@ -54,6 +56,10 @@ final class TableOptions {
                 throw Refusal.invalid(
                         "constraints = 'always' needs Partita's engine of release 0.4.0 on every node, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
                         option.position());
+            } else if (!TableTraits.indexesUniques(tags) && !store.hasGate()) {
+                throw Refusal.invalid(
+                        "unique_indexes = false needs Partita's engine of release 0.4.0 on every node, because only that writes guards for the rows of other clients; leave the option out",
+                        option.position());
             }
         }
         return tags;
@@ -68,7 +74,7 @@ final class TableOptions {
         String valueOf(Option option) {
             String value = option.value() instanceof StringLiteral literal
                     ? literal.value().toLowerCase(Locale.ROOT)
-                    : "";
+                    : option.value() instanceof BooleanLiteral truth ? String.valueOf(truth.value()) : "";
             if (values.contains(value)) {
                 return value;
             }

@@ -45,6 +45,7 @@ final class ChangeInPlace {
     private final List<TableConstraint> built;
     private final List<String> staged;
     private final List<String> added;
+    private final boolean hadGuards;
     private final boolean keepsGuards;
     private boolean hasWritten;
 
@@ -62,15 +63,17 @@ final class ChangeInPlace {
         this.before = before;
         this.rewrite = rewrite;
         Instant created = before.description().created();
-        this.keepsGuards =
+        this.hadGuards =
                 before.rules().guards() != null && before.rules().guards().owner() == created.toEpochMilli();
+        boolean replacesGuards = outdatesLookups(before, after);
+        this.keepsGuards = hadGuards && !replacesGuards;
         this.target = context.imagine(
                 after.withSchema(context.withGuardTable(
                                 TableRules.of(after.schema()), after.name(), created.toEpochMilli(), keepsGuards)
                         .in(after.schema())),
                 created);
         this.conversion = new RowConversion(rewrite, target, context);
-        this.built = withOtherIds(target, before);
+        this.built = withOtherIds(target, replacesGuards ? TableRules.NONE : before.rules());
         Map<Boolean, List<String>> hidden = target.rules().packed().keySet().stream()
                 .filter(attribute -> !after.key().contains(attribute))
                 .sorted()
@@ -88,6 +91,17 @@ final class ChangeInPlace {
                 .toList();
     }
 
+    /**
+     * Whether other clients may have plans that look up guards which will no longer be kept for them. A read has no schema version, so
+     * the table gets a new guard table, and those plans fail instead of missing rows.
+     */
+    private static boolean outdatesLookups(SqlTable before, TableDefinition after) {
+        List<TableConstraint> kept = TableRules.of(after.schema()).constraints();
+        return before.unindexedUniques().stream()
+                .anyMatch(unique -> !after.name().equals(before.name())
+                        || kept.stream().noneMatch(each -> unique.equals(each.with(unique.name(), each.id()))));
+    }
+
     /** Whether an index of such attributes begins to stand for guards. An SDK's write to release 0.3.0 may have left them wrong. */
     private boolean replaceGuards(List<String> hidden) {
         TableDefinition former = before.definition();
@@ -101,9 +115,8 @@ final class ChangeInPlace {
     }
 
     /** The constraints of one table whose guards another one does not have. */
-    private static List<TableConstraint> withOtherIds(SqlTable table, SqlTable other) {
-        Set<Integer> ids =
-                other.rules().constraints().stream().map(TableConstraint::id).collect(Collectors.toSet());
+    private static List<TableConstraint> withOtherIds(SqlTable table, TableRules other) {
+        Set<Integer> ids = other.constraints().stream().map(TableConstraint::id).collect(Collectors.toSet());
         return table.rules().constraints().stream()
                 .filter(constraint -> constraint.id() != TableConstraint.NO_GUARDS && !ids.contains(constraint.id()))
                 .toList();
@@ -173,7 +186,7 @@ final class ChangeInPlace {
         List<String> dropped = IndexWork.missing(before.definition(), target.definition()).stream()
                 .map(IndexDefinition::name)
                 .toList();
-        boolean dropsGuards = keepsGuards && target.rules().guards() == null;
+        boolean dropsGuards = hadGuards && (!keepsGuards || target.rules().guards() == null);
         boolean announces = (!target.name().equals(before.name())
                         || target.rules().version() > before.rules().version())
                 && !RelatedTables.parents(target.rules(), target.name()).isEmpty();
@@ -187,7 +200,9 @@ final class ChangeInPlace {
                 dropped.isEmpty() ? List.of() : addedIndexes(capacity),
                 announces,
                 followers,
-                keepsGuards && !dropsGuards && !withOtherIds(before, target).isEmpty(),
+                keepsGuards
+                        && !dropsGuards
+                        && !withOtherIds(before, target.rules()).isEmpty(),
                 dropsGuards ? List.of(before.rules().guards().name()) : List.of(),
                 target.definition().schema());
     }

@@ -49,7 +49,12 @@ record Completion(ChangeContext context, RelatedTables related) {
         TableSchema schema = rules.guards() == null || isDropped
                 ? steps.schema()
                 : withGuards(lease, rules).in(steps.schema());
-        if (!steps.addedIndexes().isEmpty()) {
+        // A query that misses its guard table has to find the new schema.
+        boolean dropsReadGuards = !isDropped
+                && !commits
+                && !lease.table().unindexedUniques().isEmpty()
+                && steps.discarded().contains(lease.table().rules().guards().name());
+        if (!steps.addedIndexes().isEmpty() || dropsReadGuards) {
             lease.hold(steps.onlyIndexes(schema), name, schema);
             steps.addedIndexes().forEach(index -> add(lease, name, index));
         }

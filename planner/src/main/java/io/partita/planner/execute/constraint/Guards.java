@@ -16,7 +16,6 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.expression.PackedSqlValues;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -52,16 +51,9 @@ public record Guards(String table) {
                 .name());
     }
 
-    private static AttributeValue value(TableConstraint constraint, List<@Nullable AttributeValue> values) {
-        return PackedSqlValues.begin()
-                .add(AttributeValue.of(constraint.id()))
-                .addAll(values)
-                .key();
-    }
-
     /** The guard of a unique value, or the stamp of a parent. */
     public ItemId guard(TableConstraint constraint, List<@Nullable AttributeValue> values) {
-        return new ItemId(table, new PrimaryKey(value(constraint, values), NO_ROW));
+        return new ItemId(table, new PrimaryKey(constraint.pack(values), NO_ROW));
     }
 
     public ItemId link(TableConstraint constraint, List<@Nullable AttributeValue> values, PrimaryKey child) {
@@ -121,7 +113,7 @@ public record Guards(String table) {
     /** A test whether an item belongs to one of some constraints. */
     public static Predicate<Item> belongingTo(List<TableConstraint> constraints) {
         List<AttributeValue> beginnings = constraints.stream()
-                .map(constraint -> value(constraint, List.of()))
+                .map(constraint -> constraint.pack(List.of()))
                 .toList();
         return item -> beginnings.stream().anyMatch(beginning -> Values.beginsWith(item.get(VALUE), beginning));
     }

@@ -17,6 +17,7 @@ import io.partita.planner.model.plan.TableAccess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One table access: its path with the values of this execution, what is pushed, what remains, and what it costs. */
@@ -110,6 +111,9 @@ final class AccessOutline {
                     + keyed(key(lookup.table(), null), lookup.partition(), lookup.sort()) + ")";
         } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
             return "BatchKeyLookup " + lookup.table().name() + " (" + groups(lookup) + ")";
+        } else if (path instanceof AccessPath.UniqueLookup lookup) {
+            return "UniqueLookup " + lookup.table().name() + "."
+                    + lookup.constraint().name() + " (" + values(lookup) + "), then the items";
         } else if (path instanceof AccessPath.KeyQuery query) {
             return "KeyQuery " + query.table().name() + range(query.table(), null, query.range(), query.ascending());
         } else if (path instanceof AccessPath.IndexQuery query) {
@@ -130,6 +134,12 @@ final class AccessOutline {
             return "Nothing (" + nothing.reason() + ")";
         }
         throw new IllegalArgumentException("no access path: " + path);
+    }
+
+    private String values(AccessPath.UniqueLookup lookup) {
+        return IntStream.range(0, lookup.values().size())
+                .mapToObj(i -> in(lookup.parts().get(i).text(), lookup.values().get(i)))
+                .collect(Collectors.joining(", "));
     }
 
     private String groups(AccessPath.BatchKeyLookup lookup) {

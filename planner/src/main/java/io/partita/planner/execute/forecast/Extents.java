@@ -45,6 +45,9 @@ record Extents(Evidence evidence, GivenValues values) {
                     .map(group -> keys(group.partitions()).times(keys(group.sorts())))
                     .reduce(Amount.ZERO, Amount::plus);
             return new BranchExtent(target, keys, keys, true, false);
+        } else if (path instanceof AccessPath.UniqueLookup lookup) {
+            Amount guards = lookup.values().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
+            return new BranchExtent(target, guards, guards, true, true);
         } else if (path instanceof AccessPath.KeyQuery query) {
             return query(target, query.range(), false);
         } else if (path instanceof AccessPath.IndexQuery query) {

@@ -136,7 +136,7 @@ final class BatchKeyReader {
                 : value;
     }
 
-    private static Iterator<List<PrimaryKey>> chunks(Set<PrimaryKey> keys) {
+    static Iterator<List<PrimaryKey>> chunks(Set<PrimaryKey> keys) {
         List<PrimaryKey> all = new ArrayList<>(keys);
         List<List<PrimaryKey>> chunks = new ArrayList<>();
         for (int from = 0; from < all.size(); from += BatchGetRequest.MAX_KEYS) {
@@ -233,7 +233,7 @@ final class BatchKeyReader {
         return values;
     }
 
-    private static void requireFew(long keys) {
+    static void requireFew(long keys) {
         if (keys > MAX_KEYS) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,

@@ -38,6 +38,8 @@ public final class TableReader {
             return KeyLookupReader.open(read, lookup);
         } else if (path instanceof BatchKeyLookup lookup) {
             return BatchKeyReader.open(read, lookup);
+        } else if (path instanceof AccessPath.UniqueLookup lookup) {
+            return UniqueReader.open(read, lookup);
         } else if (path instanceof FanOut fanOut) {
             return QueryReader.open(read, fanOut.branches(), fanOut.merged());
         } else if (path instanceof SegmentedScan scan) {

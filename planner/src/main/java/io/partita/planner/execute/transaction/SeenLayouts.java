@@ -2,6 +2,7 @@ package io.partita.planner.execute.transaction;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.RowLayout;
@@ -13,6 +14,7 @@ import io.partita.planner.model.error.QueryException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +47,22 @@ final class SeenLayouts {
             throw isAmong(catalog.fresh(planned), layouts)
                     ? QueryException.of(StoreException.schemaChanged(planned.name()))
                     : altered(planned, ErrorCode.SNAPSHOT_GONE);
+        }
+    }
+
+    /** Checks that a snapshot has all guards that a plan looks up. */
+    static void checkGuards(SqlTable planned, Snapshot snapshot, SqlCatalog catalog) {
+        Set<Long> layouts = snapshot.layouts();
+        OptionalLong guards = UniqueIndexes.layoutOfGuards(planned.definition());
+        if (layouts != null && !layouts.contains(guards.orElseThrow())) {
+            throw QueryException.of(
+                    guards.equals(UniqueIndexes.layoutOfGuards(
+                                    catalog.fresh(planned).definition()))
+                            ? new StoreException(
+                                    ErrorCode.SNAPSHOT_GONE,
+                                    "The unique constraints of the table \"" + planned.name()
+                                            + "\" were changed or checked after the transaction began to read")
+                            : StoreException.schemaChanged(planned.name()));
         }
     }
 

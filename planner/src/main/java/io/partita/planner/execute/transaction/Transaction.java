@@ -11,10 +11,10 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.lock.TransactionLocks;
 import io.partita.planner.execute.read.ReadState;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
@@ -193,7 +193,7 @@ public final class Transaction {
      *
      * @throws QueryException if the table was altered in between
      */
-    public void checkColumns(SqlTable planned, SqlCatalog catalog, Execution execution) {
+    public void checkColumns(AccessPath.Target planned, SqlCatalog catalog, Execution execution) {
         TransactionSnapshot own = snapshot;
         try {
             // A read-only transaction is about to open its snapshot anyway.
@@ -202,7 +202,10 @@ public final class Transaction {
                     : isReadOnly
                             ? execution.apply(own.shared()::get)
                             : own.shared().ifOpen();
-            layouts.check(planned, state, catalog);
+            layouts.check(planned.table(), state, catalog);
+            if (planned.readsGuards() && state != null) {
+                SeenLayouts.checkGuards(planned.table(), state, catalog);
+            }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }

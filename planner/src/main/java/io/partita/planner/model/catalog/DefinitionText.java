@@ -274,6 +274,9 @@ public final class DefinitionText {
         if (GatedTables.isStrict(table)) {
             options.put("constraints", GatedTables.ALWAYS);
         }
+        if (!TableTraits.indexesUniques(table.tags())) {
+            options.put(TableTraits.UNIQUE_INDEXES_OPTION, "false");
+        }
         if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
             options.put(Ordering.OPTION, "false");
         } else if (Ordering.hasOrderedKey(table) && !(table.key().ordered() && TableTraits.isSqlTable(table))) {

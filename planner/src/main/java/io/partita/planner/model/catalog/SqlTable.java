@@ -9,6 +9,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -78,6 +79,15 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** The columns of its primary key, in their order; none if it has no primary key. */
     public List<String> primaryKey() {
         return TableKeys.primaryKey(definition(), rules());
+    }
+
+    /** The unique constraints whose rows a query can find by their guards. A restored table has none until these are rebuilt. */
+    public List<TableConstraint.Unique> unindexedUniques() {
+        return rules().lackGuards(description.created())
+                ? List.of()
+                : rules().all(TableConstraint.Unique.class).stream()
+                        .filter(TableConstraint.Unique::isUnindexed)
+                        .toList();
     }
 
     /** Whether a statement has to wait for a change, or for new guards. */

@@ -6,6 +6,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -42,7 +43,17 @@ public final class TableTraits {
     /** Marks a table after DISABLE TRIGGER ALL. */
     public static final String UNCHECKED_TAG = "partita.triggers_disabled";
 
+    /** The option by which UNIQUE constraints get no index, and its tag. */
+    public static final String UNIQUE_INDEXES_OPTION = "unique_indexes";
+
+    public static final String UNIQUE_INDEXES_TAG = "partita.unique_indexes";
+
     private TableTraits() {}
+
+    /** Whether the UNIQUE constraints of a table with these options have indexes. */
+    public static boolean indexesUniques(Map<String, String> options) {
+        return !"false".equals(options.get(UNIQUE_INDEXES_TAG));
+    }
 
     /** Whether writes of a table check foreign keys and carry out their actions. */
     public static boolean checksForeignKeys(TableDefinition table) {

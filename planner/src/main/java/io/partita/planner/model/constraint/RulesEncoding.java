@@ -5,6 +5,7 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
@@ -138,7 +139,8 @@ final class RulesEncoding {
                     .put("parts", unique.parts())
                     .put("condition", unique.condition())
                     .put("index", unique.isIndex())
-                    .putIfSet("nullsAreEqual", unique.nullsAreEqual());
+                    .putIfSet("nullsAreEqual", unique.nullsAreEqual())
+                    .putIfSet(UniqueIndexes.UNINDEXED, unique.isUnindexed());
         } else if (constraint instanceof TableConstraint.Check check) {
             return members.put("kind", "check").put("condition", check.condition());
         }
@@ -266,7 +268,8 @@ final class RulesEncoding {
                         texts(map, "parts"),
                         optional(map, "condition"),
                         map.flag("index"),
-                        map.has("nullsAreEqual"));
+                        map.has("nullsAreEqual"),
+                        map.has(UniqueIndexes.UNINDEXED));
             case "check" -> new TableConstraint.Check(name, isEnforced, map.text("condition"));
             case "foreignKey" ->
                 new TableConstraint.ForeignKey(

@@ -1,7 +1,9 @@
 package io.partita.planner.model.constraint;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.ConstraintClause.Action;
+import io.partita.planner.model.expression.PackedSqlValues;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -20,10 +22,19 @@ public sealed interface TableConstraint {
 
     TableConstraint with(String newName, int newId);
 
+    /** The partition key that some values have in the guard table. */
+    default AttributeValue pack(List<@Nullable AttributeValue> values) {
+        return PackedSqlValues.begin()
+                .add(AttributeValue.of(id()))
+                .addAll(values)
+                .key();
+    }
+
     /**
      * UNIQUE, or a unique index. One that the primary key implies has no guards.
      *
      * @param condition of a partial index, or null
+     * @param isUnindexed whether queries find its rows by their guards, because the table has {@code unique_indexes = false}
      */
     record Unique(
             String name,
@@ -32,7 +43,8 @@ public sealed interface TableConstraint {
             List<String> parts,
             @Nullable String condition,
             boolean isIndex,
-            boolean nullsAreEqual)
+            boolean nullsAreEqual,
+            boolean isUnindexed)
             implements TableConstraint {
         public Unique {
             parts = List.copyOf(parts);
@@ -47,17 +59,22 @@ public sealed interface TableConstraint {
                     parts.stream().map(edit).toList(),
                     edit.apply(condition),
                     isIndex,
-                    nullsAreEqual);
+                    nullsAreEqual,
+                    isUnindexed);
         }
 
         /** The constraint that a unique index becomes. */
         public Unique asConstraint() {
-            return new Unique(name, isEnforced, id, parts, condition, false, nullsAreEqual);
+            return new Unique(name, isEnforced, id, parts, condition, false, nullsAreEqual, isUnindexed);
+        }
+
+        public Unique withUnindexed(boolean value) {
+            return new Unique(name, isEnforced, id, parts, condition, isIndex, nullsAreEqual, value);
         }
 
         @Override
         public Unique with(String newName, int newId) {
-            return new Unique(newName, isEnforced, newId, parts, condition, isIndex, nullsAreEqual);
+            return new Unique(newName, isEnforced, newId, parts, condition, isIndex, nullsAreEqual, isUnindexed);
         }
     }
 

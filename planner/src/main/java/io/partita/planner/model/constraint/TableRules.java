@@ -104,7 +104,8 @@ public record TableRules(
     public int version() {
         boolean isOfFirst = declarations.types().isEmpty()
                 && declarations.generated().isEmpty()
-                && all(TableConstraint.Unique.class).stream().noneMatch(TableConstraint.Unique::nullsAreEqual)
+                && all(TableConstraint.Unique.class).stream()
+                        .noneMatch(unique -> unique.nullsAreEqual() || unique.isUnindexed())
                 && all(TableConstraint.ForeignKey.class).stream()
                         .noneMatch(
                                 key -> key.matchesFull() || key.timing() == ConstraintClause.Timing.INITIALLY_DEFERRED);

@@ -1,6 +1,8 @@
 package io.partita.planner.model.path;
 
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyPart;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.expression.Scalar;
 import java.util.Comparator;
 import java.util.List;
@@ -17,8 +19,13 @@ public sealed interface AccessPath {
      * A table or index that a path reads.
      *
      * @param index null for the table itself
+     * @param readsGuards whether the path also reads the guard table
      */
-    record Target(SqlTable table, @Nullable String index) {}
+    record Target(SqlTable table, @Nullable String index, boolean readsGuards) {
+        public Target(SqlTable table, @Nullable String index) {
+            this(table, index, false);
+        }
+    }
 
     /** All that it reads. */
     default List<Target> targets() {
@@ -26,6 +33,8 @@ public sealed interface AccessPath {
             return List.of(new Target(lookup.table(), null));
         } else if (this instanceof BatchKeyLookup lookup) {
             return List.of(new Target(lookup.table(), null));
+        } else if (this instanceof UniqueLookup lookup) {
+            return List.of(new Target(lookup.table(), null, true));
         } else if (this instanceof KeyQuery query) {
             return List.of(new Target(query.table(), null));
         } else if (this instanceof IndexQuery query) {
@@ -82,6 +91,27 @@ public sealed interface AccessPath {
         public KeyGroup {
             partitions = List.copyOf(partitions);
             sorts = List.copyOf(sorts);
+        }
+    }
+
+    /**
+     * Rows by the values of a unique constraint that has no index: their guards by key, and then the items that these name.
+     *
+     * @param values for each column of the constraint; the product of them is looked up
+     */
+    record UniqueLookup(SqlTable table, TableConstraint.Unique constraint, List<List<Scalar>> values)
+            implements AccessPath {
+        public UniqueLookup {
+            values = List.copyOf(values);
+        }
+
+        public List<KeyPart> parts() {
+            return table.rowRules().uniques().get(constraint.name()).parts();
+        }
+
+        /** How many guards it is expected to read. */
+        public double combinations() {
+            return values.stream().mapToDouble(KeyMatch::count).reduce(1, (a, b) -> a * b);
         }
     }
 

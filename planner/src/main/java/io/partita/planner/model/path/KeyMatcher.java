@@ -80,7 +80,7 @@ public final class KeyMatcher {
     }
 
     /** A join that looked up by two attributes would query every pair of their values. */
-    private static boolean areTooMany(List<List<Scalar>> values) {
+    public static boolean areTooMany(List<List<Scalar>> values) {
         return Combinations.count(values) > MAX_COMBINATIONS
                 || values.stream()
                                 .flatMap(List::stream)

@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class PackedTerms {
     private static final int MOST_KEYS = 1_000;
     private static final Scalar PART = new Scalar.Attribute(Path.of(Hidden.PREFIX));
+    private static final Scalar NULL = new Scalar.Constant(AttributeValue.nullValue());
     private static final Scalar TRUE = new Scalar.Constant(AttributeValue.of(true));
     private static final Scalar FALSE = new Scalar.Constant(AttributeValue.of(false));
 
@@ -105,9 +106,19 @@ public final class PackedTerms {
 
     /** The values of which a part equals one; none if that is unknown. A timestamp has two spellings, and so is a range. */
     private List<Scalar> values(KeyPart part) {
+        return part.type().isTimestamp() ? List.of() : equalValues(part, true);
+    }
+
+    /**
+     * The same with timestamps, as the clocks of the session show them.
+     *
+     * @param hasNulls whether the key has the rows for which IS NULL asks
+     */
+    public List<Scalar> equalValues(KeyPart part, boolean hasNulls) {
         return terms(part)
-                .filter(term -> term instanceof KeyTerm.Equality && !part.type().isTimestamp())
+                .filter(KeyTerm.Equality.class::isInstance)
                 .map(term -> ((KeyTerm.Equality) term).values())
+                .filter(values -> hasNulls || !values.contains(NULL))
                 .min(Comparator.comparingInt(KeyMatch::count))
                 .orElse(List.of());
     }
@@ -164,7 +175,7 @@ public final class PackedTerms {
         } else if (part.column() != null
                 && call.function() == ScalarFunctions.IS_NULL
                 && Presence.isAbsence(conjunct, part.column())) {
-            return ScalarFunctions.EQUAL.of(PART, new Scalar.Constant(AttributeValue.nullValue()));
+            return ScalarFunctions.EQUAL.of(PART, NULL);
         }
         Scalar subject = call.operands().get(0);
         boolean followsParameter =

@@ -16,6 +16,8 @@ public final class PathText {
             return "KeyLookup " + lookup.table().name();
         } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
             return "BatchKeyLookup " + lookup.table().name();
+        } else if (path instanceof AccessPath.UniqueLookup lookup) {
+            return "UniqueLookup " + lookup.constraint().name();
         } else if (path instanceof AccessPath.KeyQuery query) {
             return "KeyQuery " + query.table().name() + " ("
                     + describe(query.table().description().definition().key(), query.range())

@@ -11,7 +11,7 @@ import java.util.Set;
 /**
  * The table accesses of a plan. Every execution needs them, so they are collected once.
  *
- * @param isSingle whether there is one access, which does not run again for each row of another input
+ * @param isSingle whether there is one access of one table, which does not run again for each row of another input
  * @param followsChanges whether the plan waits for the changes of a table without end
  * @param indexes by the name of each table that is read, those of its indexes that are read
  */
@@ -28,12 +28,13 @@ public record PlanAccesses(
     /** The accesses at and below a node. */
     public static PlanAccesses of(RowNode root) {
         List<TableAccess> all = RowTree.accesses(root);
+        Map<String, Set<String>> indexes = indexes(all);
         return new PlanAccesses(
                 all,
-                all.size() == 1 && isReadOnce(root),
+                all.size() == 1 && indexes.size() <= 1 && isReadOnce(root),
                 all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan),
                 follows(root),
-                indexes(all));
+                indexes);
     }
 
     /** The accesses of several queries that read one state. */
@@ -56,6 +57,8 @@ public record PlanAccesses(
                 Set<String> names = indexes.computeIfAbsent(target.table().name(), table -> new HashSet<>());
                 if (target.index() != null) {
                     names.add(target.index());
+                } else if (target.readsGuards()) {
+                    indexes.put(target.table().rules().guards().name(), new HashSet<>());
                 }
             }
         }

@@ -164,6 +164,7 @@ public final class AccessPathChooser {
                 scans.add(weighing.scan(target));
             }
         }
+        UniquePaths.of(request, known).forEach(lookup -> keyed.add(weighing.unique(lookup)));
         keyed.removeIf(path -> path.path().reach() == Reach.OPEN
                 && scans.stream().anyMatch(scan -> isMuchSmaller(scan.target(), path.target())));
         Optional<CostedPath> byKey = keyed.stream().min(CostedPath.BEST_FIRST);

@@ -48,6 +48,17 @@ final class PathWeighing {
         return new CostedPath(target, path.lookup(), split, order, split.isEmpty() ? read : cost.filtered(read));
     }
 
+    /** All conjuncts remain, because a guard does not tell a local time from an instant. */
+    CostedPath unique(AccessPath.UniqueLookup lookup) {
+        AccessTarget target = AccessTarget.of(request.table());
+        return new CostedPath(
+                target,
+                lookup,
+                PredicateSplit.ofLookup(request.conjuncts()),
+                DeliveredOrder.none(request),
+                cost.fetching(cost.lookups(Size.ZERO, lookup.combinations()), target.size()));
+    }
+
     private CostedPath queries(AccessTarget target, KeyedPath path, List<QueryRange> ranges, List<Scalar> rest) {
         PredicateSplit split = PredicateSplit.ofQuery(target, rest);
         DeliveredOrder order = DeliveredOrder.ofQueries(target, request, ranges, path.combinations() > 1);

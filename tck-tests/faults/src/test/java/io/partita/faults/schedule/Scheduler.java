@@ -162,11 +162,11 @@ public final class Scheduler implements Waiting {
     }
 
     @Override
-public void awaitAtMost(CompletableFuture<?> end, Duration time) {
-until(end, time, "an answer");
-}
+    public void awaitAtMost(CompletableFuture<?> end, Duration time) {
+        until(end, time, "an answer");
+    }
 
-/** Waits for the end of a future. */
+    /** Waits for the end of a future. */
     public void until(CompletableFuture<?> done) {
         if (!done.isDone()) {
             Activity self = self();

@@ -1,6 +1,5 @@
 package io.partita.faults.schedule;
 
-import java.util.concurrent.CompletableFuture;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ErrorCode;
@@ -9,6 +8,7 @@ import io.partita.engine.cluster.environment.NodeScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +75,10 @@ public final class VirtualThreads implements NodeScheduler {
         return scheduler.await(answer);
     }
 
-@Override
-public void awaitAtMost(CompletableFuture<?> end, Duration time) {
-scheduler.awaitAtMost(end, time);
-}
+    @Override
+    public void awaitAtMost(CompletableFuture<?> end, Duration time) {
+        scheduler.awaitAtMost(end, time);
+    }
 
     @Override
     public void stop() {

@@ -47,7 +47,7 @@ final class ChainWorld {
     private final Random random;
     private final WorldCluster cluster;
     private final boolean isOrdered;
-private final int readersOfNode;
+    private final int readersOfNode;
 
     /** The table before the first link, and after each link that has begun. */
     private final List<Map<String, Item>> states = new ArrayList<>(List.of(Map.of()));
@@ -56,7 +56,7 @@ private final int readersOfNode;
     private int confirmed;
 
     private ChainWorld(Scheduler scheduler, Defect defect, int readersOfNode) {
-this.readersOfNode = readersOfNode;
+        this.readersOfNode = readersOfNode;
         this.scheduler = scheduler;
         this.random = scheduler.random();
         this.isOrdered = random.nextInt(3) == 0;
@@ -65,11 +65,11 @@ this.readersOfNode = readersOfNode;
 
     /** Returns how many reads were confirmed and checked. */
     static int live(long seed, Defect defect) {
-return live(seed, defect, 1);
-}
+        return live(seed, defect, 1);
+    }
 
-/** With many readers for each node, their checks share rounds. */
-static int live(long seed, Defect defect, int readersOfNode) {
+    /** With many readers for each node, their checks share rounds. */
+    static int live(long seed, Defect defect, int readersOfNode) {
         AtomicInteger reads = new AtomicInteger();
         Scheduler.run(seed, scheduler -> reads.set(new ChainWorld(scheduler, defect, readersOfNode).run()));
         return reads.get();
@@ -80,7 +80,9 @@ static int live(long seed, Defect defect, int readersOfNode) {
         Group readers = new Group("readers");
         for (int site = 0; site < cluster.sites().size(); site++) {
             cluster.sites().get(site).jump(Duration.ofSeconds(5L * (site % 3)));
-            for (int reader = 0; reader < readersOfNode; reader++) { scheduler.start(readers, "reader", this::readAlways); }
+            for (int reader = 0; reader < readersOfNode; reader++) {
+                scheduler.start(readers, "reader", this::readAlways);
+            }
         }
         for (int link = 1; link <= LINKS; link++) {
             if (link % 10 == 0) {

@@ -45,18 +45,21 @@ final class OptimisticReadsTest {
     }
 
     @Test
-void aCrowdOfReadersSeesStatesOfItsTime() {
-Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("chain.seeds", 2))).forEach(seed -> assertThat(ChainWorld.live(seed, Defect.NONE, 8)).as("seed " + seed).isGreaterThan(100));
-}
+    void aCrowdOfReadersSeesStatesOfItsTime() {
+        Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("chain.seeds", 2)))
+                .forEach(seed -> assertThat(ChainWorld.live(seed, Defect.NONE, 8))
+                        .as("seed " + seed)
+                        .isGreaterThan(100));
+    }
 
-@Test
+    @Test
     void aBlindCheckIsFound() {
         isFound(new BlindCheck(), 1);
     }
 
     @Test
     void anIndexThatCountsAsUpToDateTooEarlyIsFound() {
-        isFound(new UnawaitedIndex(), 7);
+        isFound(new UnawaitedIndex(), 61);
     }
 
     /** @param firstSeed one that has found the defect; any other only takes longer */

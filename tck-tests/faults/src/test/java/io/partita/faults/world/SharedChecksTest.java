@@ -2,8 +2,8 @@ package io.partita.faults.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.replicaset.SharedChecks;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;

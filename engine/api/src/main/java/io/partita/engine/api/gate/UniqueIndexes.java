@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.HashMap;
@@ -13,7 +14,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * lack those guards. So a later release may accept more indexes here, but never fewer.
  */
 public final class UniqueIndexes {
+    /** The member of a unique constraint whose rows queries find by their guards. */
+    public static final String UNINDEXED = "unindexed";
+
     /** The types of text that a guard has as the row does. It has times and text without case in another form. */
     private static final Pattern EXACT_TEXT =
             Pattern.compile("(S|STRING|TEXT|CLOB|UUID|(BP|VAR|NVAR|LONGVAR)?CHAR|CHARACTER( VARYING)?)( ?\\(.*)?");
@@ -40,6 +46,21 @@ public final class UniqueIndexes {
                         .filter(unique -> isKeyOf(unique, key, table))
                         .map(unique -> unique.get("id"))
                         .toList();
+    }
+
+    /**
+     * A digest of where the guards of the {@link #UNINDEXED} constraints of a table are; empty if it has none. A snapshot has it among its
+     * {@link RowLayout layouts}, so the formula must stay.
+     */
+    public static OptionalLong layoutOfGuards(TableDefinition table) {
+        String ids = uniques(table.rules())
+                .filter(unique -> unique.containsKey(UNINDEXED))
+                .map(unique ->
+                        ((AttributeValue.NumberValue) unique.get("id")).value().intValue() + " ")
+                .collect(Collectors.joining());
+        return !ids.isEmpty() && table.rules().get("guards") instanceof AttributeValue.StringValue guards
+                ? OptionalLong.of(RowLayout.digest(ids + guards.value()))
+                : OptionalLong.empty();
     }
 
     /** How many values each hidden attribute of the indexes of a table packs. */

@@ -23,7 +23,11 @@ public final class RowLayout {
                     .append(column.typeName())
                     .append(column.nullability() == ColumnDefinition.Nullability.NOT_NULL ? '!' : '?');
         }
-        return ByteBuffer.wrap(Digests.sha256().digest(text.toString().getBytes(StandardCharsets.UTF_8)))
+        return digest(text.toString());
+    }
+
+    public static long digest(String text) {
+        return ByteBuffer.wrap(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)))
                 .getLong();
     }
 }

@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.cluster.replicaset.SharedChecks;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -9,6 +8,7 @@ import io.partita.engine.cluster.replicaset.CallerContext;
 import io.partita.engine.cluster.replicaset.CheckRound;
 import io.partita.engine.cluster.replicaset.RemoteReplicaSet;
 import io.partita.engine.cluster.replicaset.ReplicaLocation;
+import io.partita.engine.cluster.replicaset.SharedChecks;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
@@ -27,7 +27,7 @@ final class ClusterReplicaSets implements ReplicaSets {
     private final Supplier<ClusterState> state;
     private final List<ReplicaLocation> contacts;
     private final CallerContext caller;
-private final SharedChecks shared;
+    private final SharedChecks shared;
     private final Map<Integer, RemoteReplicaSet> sets = new ConcurrentHashMap<>();
 
     /** Members, and the state from which they were taken. */
@@ -38,7 +38,8 @@ private final SharedChecks shared;
         this.state = state;
         this.contacts = contacts;
         this.caller = caller;
-this.shared = new SharedChecks(checks -> confirm(checks, false), caller.patience().waiting());
+        this.shared = new SharedChecks(
+                checks -> confirm(checks, false), caller.patience().waiting());
     }
 
     @Override
@@ -52,11 +53,11 @@ this.shared = new SharedChecks(checks -> confirm(checks, false), caller.patience
     }
 
     @Override
-public boolean confirm(Map<Integer, ReadCheck> checks, boolean mayShare) {
-return mayShare ? shared.pass(checks) : ReplicaSets.super.confirm(checks, false);
-}
+    public boolean confirm(Map<Integer, ReadCheck> checks, boolean mayShare) {
+        return mayShare ? shared.pass(checks) : ReplicaSets.super.confirm(checks, false);
+    }
 
-RemoteReplicaSet remote(int id) {
+    RemoteReplicaSet remote(int id) {
         RemoteReplicaSet known = sets.get(id);
         if (known != null) {
             return known;

@@ -110,7 +110,8 @@ class ReplicaSetRequestEncodingTest {
                     5,
                     new ReadCheck(
                             List.of(new ReadCheck.Read(1L << 40, KeyRanges.of(PAGE.ranges()))),
-                            List.of(new ReadCheck.Source(70, 9, KeyRanges.of(PAGE.ranges()), KeyRanges.NONE)), true),
+                            List.of(new ReadCheck.Source(70, 9, KeyRanges.of(PAGE.ranges()), KeyRanges.NONE)),
+                            true),
                     List.of(6, 300)),
             new ReplicaSetRequest.Witnessed(new HostAndPort("host", 8_000), 12, new Items(3, List.of(KEY), true)),
             new ReplicaSetRequest.Term(6),

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
@@ -12,9 +13,9 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as it is, with its indexes and partitions. Immutable. */
@@ -42,7 +43,7 @@ public final class Table {
     private volatile long schemaVersion;
 
     /** Computed at its first use; null before. */
-    private volatile @Nullable OptionalLong layout;
+    private volatile @Nullable List<Long> layouts;
 
     Table(int id, TableDefinition definition, Revision revision, PartitionMap partitions, List<Index> indexes) {
         this.definition =
@@ -143,14 +144,18 @@ public final class Table {
         return known;
     }
 
-    /** The {@link RowLayout} of its rows; empty while they are between two schemas. */
-    public OptionalLong layout() {
-        OptionalLong known = layout;
+    /** The {@link RowLayout} of its rows, and that of the guards which queries read. Empty while the rows are between two schemas. */
+    public List<Long> layouts() {
+        List<Long> known = layouts;
         if (known == null) {
             known = definition.schema().hidesRows()
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(RowLayout.of(created, definition.columns()));
-            layout = known;
+                    ? List.of()
+                    : LongStream.concat(
+                                    LongStream.of(RowLayout.of(created, definition.columns())),
+                                    UniqueIndexes.layoutOfGuards(definition).stream())
+                            .boxed()
+                            .toList();
+            layouts = known;
         }
         return known;
     }

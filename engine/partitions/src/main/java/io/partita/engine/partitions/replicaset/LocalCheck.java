@@ -31,13 +31,13 @@ final class LocalCheck {
     private static final int MOST_EXAMINED_LOCKS = 256;
 
     private final ReadCheck check;
-private final Replica replica;
+    private final Replica replica;
     private final Catalog catalog;
     private final @Nullable LockedReads locked;
 
     /** @param locked null if the caller has found no lock after the barrier */
     LocalCheck(ReadCheck check, Replica replica, @Nullable LockedReads locked) {
-this.check = check;
+        this.check = check;
         this.replica = replica;
         this.catalog = replica.catalog();
         this.locked = locked;
@@ -53,7 +53,9 @@ this.check = check;
             return false;
         }
         KeyRanges ranges = ServedRanges.withItems(catalog, read.ranges().list());
-        if (!finishCommitted(ranges, (before, after) -> true)) { return false; }
+        if (!finishCommitted(ranges, (before, after) -> true)) {
+            return false;
+        }
         List<RecentChanges.Batch> later = replica.recent().after(read.since());
         return later != null
                 && later.stream().noneMatch(batch -> batch.keys().stream().anyMatch(ranges::contains));
@@ -75,7 +77,9 @@ this.check = check;
         }
         BiPredicate<@Nullable Item, @Nullable Item> matters =
                 (before, after) -> indexes.stream().anyMatch(index -> changes(source.entries(), index, before, after));
-        if (!finishCommitted(source.items(), matters)) { return false; }
+        if (!finishCommitted(source.items(), matters)) {
+            return false;
+        }
         List<RecentChanges.Batch> later = replica.recent().after(source.since());
         return later != null
                 && later.stream()
@@ -107,18 +111,28 @@ this.check = check;
     }
 
     /** Turns the committed transactions that matter to the read into recent changes. Returns false if the check may not wait for that. */
-private boolean finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
-int locks = replica.prepared().count();
-if (locked == null || locks == 0) { return true; }
-KeyRanges doubtful = locks > MOST_EXAMINED_LOCKS ? items : KeyRanges.of(
-                    replica.prepared().matching(key -> items.contains(key) && mayChange(key, matters)).values().stream()
-                            .flatMap(List::stream)
-                            .map(KeyRange::ofKey)
-                            .toList());
-if (check.isShared()) { return doubtful.isEmpty(); }
-locked.finishCommitted(doubtful);
-return true;
-}
+    private boolean finishCommitted(KeyRanges items, BiPredicate<@Nullable Item, @Nullable Item> matters) {
+        int locks = replica.prepared().count();
+        if (locked == null || locks == 0) {
+            return true;
+        }
+        KeyRanges doubtful = locks > MOST_EXAMINED_LOCKS
+                ? items
+                : KeyRanges.of(
+                        replica
+                                .prepared()
+                                .matching(key -> items.contains(key) && mayChange(key, matters))
+                                .values()
+                                .stream()
+                                .flatMap(List::stream)
+                                .map(KeyRange::ofKey)
+                                .toList());
+        if (check.isShared()) {
+            return doubtful.isEmpty();
+        }
+        locked.finishCommitted(doubtful);
+        return true;
+    }
 
     /** A lock that has just left the store counts too, because its change may not be recorded yet. */
     private boolean mayChange(byte[] storageKey, BiPredicate<@Nullable Item, @Nullable Item> matters) {

@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.replicaset;
 
-import java.util.ArrayList;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.partitions.keyspace.KeyRanges;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -14,7 +14,9 @@ import java.util.List;
  * @param isShared whether it is of several reads. It then fails instead of waiting for a transaction, which may concern only one of them
  */
 public record ReadCheck(List<Read> reads, List<Source> sources, boolean isShared) {
-public ReadCheck(List<Read> reads, List<Source> sources) { this(reads, sources, false); }
+    public ReadCheck(List<Read> reads, List<Source> sources) {
+        this(reads, sources, false);
+    }
 
     /** Ranges that a replica has read after it had reached a position in the log. */
     public record Read(long since, KeyRanges ranges) {}
@@ -41,7 +43,13 @@ public ReadCheck(List<Read> reads, List<Source> sources) { this(reads, sources, 
         for (int i = 0; i < all.size(); i++) {
             Source known = all.get(i);
             if (known.table == source.table && known.since == source.since) {
-                all.set(i, new Source(known.table, known.since, known.items.union(source.items), known.entries.union(source.entries)));
+                all.set(
+                        i,
+                        new Source(
+                                known.table,
+                                known.since,
+                                known.items.union(source.items),
+                                known.entries.union(source.entries)));
                 return;
             }
         }
@@ -73,13 +81,14 @@ public ReadCheck(List<Read> reads, List<Source> sources) { this(reads, sources, 
             source.items.write(writer);
             source.entries.write(writer);
         }
-writer.writeByte(isShared ? 1 : 0);
+        writer.writeByte(isShared ? 1 : 0);
     }
 
     public static ReadCheck read(ByteReader reader) {
         return new ReadCheck(
                 reader.readList(each -> new Read(each.readVariableLong(), KeyRanges.read(each))),
                 reader.readList(each -> new Source(
-                        each.readVariableInt(), each.readVariableLong(), KeyRanges.read(each), KeyRanges.read(each))), reader.readFlag());
+                        each.readVariableInt(), each.readVariableLong(), KeyRanges.read(each), KeyRanges.read(each))),
+                reader.readFlag());
     }
 }

@@ -108,7 +108,7 @@ final class Snapshots {
 
     private static Set<Long> layouts(Catalog catalog) {
         Set<Long> layouts = new HashSet<>();
-        catalog.tables().forEach(table -> table.layout().ifPresent(layouts::add));
+        catalog.tables().forEach(table -> layouts.addAll(table.layouts()));
         return layouts;
     }
 

@@ -21,6 +21,7 @@ import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
@@ -55,6 +56,7 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     private static final Set<Action> WRITES = Set.of(PUT_ITEM, UPDATE_ITEM, DELETE_ITEM);
     private static final Set<Action> ITEM_USES =
             Set.of(GET_ITEM, BATCH_GET_ITEM, QUERY, CONDITION_CHECK_ITEM, PUT_ITEM, DELETE_ITEM, UPDATE_ITEM);
+    private static final Set<Action> LOOKUPS = Set.of(GET_ITEM, BATCH_GET_ITEM, QUERY);
     private static final Set<Action> DESCRIPTIONS = Set.of(DESCRIBE_TABLE, LIST_TAGS_OF_RESOURCE);
 
     /** The guard table of a resource, which may be its stream or its backup. Null for any other resource. */
@@ -76,10 +78,19 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
             checkOrphan(access, guards);
         }
         for (TableDefinition table : tables) {
-            if (!follows(access, guards, resources.table(GuardOwners.original(table.name())))) {
+            String resource = resources.table(GuardOwners.original(table.name()));
+            if (!mayLookUp(access, table, resource) && !follows(access, guards, resource)) {
                 throw denied(access.action(), access.resource());
             }
         }
+    }
+
+    /** Where guards stand for an index, a user who may get and query all rows may read them too. */
+    private boolean mayLookUp(Access access, TableDefinition table, String resource) {
+        return LOOKUPS.contains(access.action())
+                && UniqueIndexes.layoutOfGuards(table).isPresent()
+                && isFree(GET_ITEM, resource)
+                && isFree(QUERY, resource);
     }
 
     /** The guards of a table that is gone still have its values. */

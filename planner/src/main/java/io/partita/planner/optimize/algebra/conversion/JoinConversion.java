@@ -3,8 +3,10 @@ package io.partita.planner.optimize.algebra.conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -142,7 +144,7 @@ final class JoinConversion {
     /** The way by the cheapest key whose partition key is compared with something, or null. */
     private @Nullable Lookup lookup(
             ConvertedRelation.Rows there, ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        Lookup best = null;
+        List<List<Equality>> ways = new ArrayList<>();
         for (KeySchema key : keys(leaf.items().source())) {
             KeyParts packed = PackedTerms.of(leaf.items().source().table(), key)
                     .get(IndexBuckets.leading(key).name());
@@ -154,6 +156,18 @@ final class JoinConversion {
                     compared.add(equality);
                 }
             }
+            ways.add(compared);
+        }
+        SqlTable table = leaf.items().source().table();
+        for (TableConstraint.Unique unique : table.unindexedUniques()) {
+            table.rowRules()
+                    .uniques()
+                    .get(unique.name())
+                    .parts()
+                    .forEach(part -> ways.add(comparedWith(part, leaf, condition)));
+        }
+        Lookup best = null;
+        for (List<Equality> compared : ways) {
             Lookup found = compared.isEmpty() ? null : lookup(there, leaf, compared);
             best = found != null && (best == null || found.units() < best.units()) ? found : best;
         }

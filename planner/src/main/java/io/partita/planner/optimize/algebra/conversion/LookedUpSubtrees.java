@@ -119,6 +119,8 @@ public final class LookedUpSubtrees {
         if (path instanceof AccessPath.BatchKeyLookup lookup) {
             return lookup.groups().stream()
                     .allMatch(group -> group.partitions().stream().allMatch(this::isLookedUp));
+        } else if (path instanceof AccessPath.UniqueLookup lookup) {
+            return lookup.values().stream().flatMap(List::stream).anyMatch(this::isLookedUp);
         } else if (path instanceof AccessPath.KeyQuery query) {
             return isLookedUp(query.range().partition());
         } else if (path instanceof AccessPath.IndexQuery query) {

@@ -58,6 +58,8 @@ final class SharedUniqueValueTest extends DoctoredDatabase {
         Connection amazon = amazon(endpoint::forward);
         assertThatThrownBy(() -> run(amazon, "CREATE TABLE members (id INT PRIMARY KEY) WITH (constraints = 'always')"))
                 .hasMessageContaining("constraints = 'always' needs Partita's engine");
+        assertThatThrownBy(() -> run(amazon, "CREATE TABLE members (id INT PRIMARY KEY) WITH (unique_indexes = false)"))
+                .hasMessageContaining("unique_indexes = false needs Partita's engine");
     }
 
     @Test

@@ -117,6 +117,25 @@ class GuardPoliciesTest {
                 + "' AND \"row\" = X'00'";
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"driver", "server"})
+    void aReaderOfAllRowsLooksUpGuardsThatStandForAnIndex(String execution) throws IOException {
+        start(execution, DESCRIBE, allow("'dynamodb:GetItem','dynamodb:Query'", "staff", ""));
+        assertThat(ann.sql("SELECT *" + guard())).startsWith("!28000");
+        admin.run("ALTER TABLE staff SET (unique_indexes = false)");
+        assertThat(ann.sql("SELECT who FROM staff WHERE mail = 'b'")).isEqualTo("boss");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"driver", "server"})
+    void aLookupShowsNoForbiddenRow(String execution) throws IOException {
+        start(execution, DESCRIBE, allow(ITEMS, "staff", OWN_ROWS));
+        admin.run("ALTER TABLE staff SET (unique_indexes = false)");
+        assertThat(ann.sql("SELECT who FROM staff WHERE mail = 'b'"))
+                .startsWith("!28000")
+                .doesNotContain("boss");
+    }
+
     private void assertClosed() {
         assertThat(admin.sql("SELECT *" + guard())).contains("boss");
         for (String statement : List.of(

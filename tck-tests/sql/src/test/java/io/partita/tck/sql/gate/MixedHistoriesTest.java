@@ -31,7 +31,7 @@ class MixedHistoriesTest {
     private static final int IDS = 12;
 
     static LongStream seeds() {
-        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", 4)));
+        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", 6)));
     }
 
     @ParameterizedTest
@@ -63,7 +63,8 @@ class MixedHistoriesTest {
                             + " (id INT PRIMARY KEY, a INT, b INT, c INT CHECK (c < 4), mail TEXT UNIQUE, boss INT REFERENCES "
                             + table + " ON DELETE " + (seed % 3 == 0 ? "SET NULL" : "CASCADE")
                             + ", ends BIGINT, INDEX abc (a, b, c))" + " WITH (ttl = ends, ordered = "
-                            + ((seed & 2) == 2) + ", constraints = '" + (isStrict ? "always" : "sql") + "')",
+                            + ((seed & 2) == 2) + ", unique_indexes = " + ((seed & 4) == 0) + ", constraints = '"
+                            + (isStrict ? "always" : "sql") + "')",
                     "CREATE UNIQUE INDEX by_upper ON " + table + " (UPPER(mail))",
                     "CREATE INDEX partly ON " + table + " (b) WHERE c > 1");
             Clients.together(3, client -> {
@@ -126,7 +127,12 @@ class MixedHistoriesTest {
             indexes.put("a = " + i % 2 + " AND b = " + i / 2 % 2 + " AND c >= " + i / 4, "abc");
             indexes.put("c > 1 AND b = " + i % 2, "partly");
             indexes.put("UPPER(mail) = 'M" + i + "'", "by_upper");
-            indexes.put("mail = 'm" + i + "'", table + "_mail_key");
+            String byMail = "SELECT id FROM " + table + " WHERE mail = 'm" + i + "' ORDER BY id";
+            assertThat(at.sql("EXPLAIN " + byMail)).contains(table + "." + table + "_mail_key");
+            assertThat(at.sql(byMail))
+                    .as(byMail)
+                    .doesNotStartWith("!")
+                    .isEqualTo(at.sql(byMail.replace("mail", "TRIM(mail)")));
         }
         indexes.forEach((condition, index) -> {
             String rest = " id FROM " + table + " WHERE " + condition + " ORDER BY id";

@@ -18,6 +18,7 @@ const PATHS = [
   [/^Nothing/, "no request", "lookup"],
   [/^(KeyLookup|(Update|Delete|Insert|Upsert) (?!each))/, "key lookup", "lookup"],
   [/^BatchKeyLookup/, "batch lookup", "lookup"],
+  [/^UniqueLookup/, "unique lookup", "lookup"],
   [/^KeyQuery/, "key query", "query"],
   [/^IndexQuery/, "index query", "query"],
   [/^KeyRange/, "key range", "query"],
