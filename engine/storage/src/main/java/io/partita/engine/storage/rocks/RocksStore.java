@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
@@ -270,7 +271,7 @@ public final class RocksStore implements UnloggedStore {
             recover(cause);
         }
         share(null);
-        rows.begin(batch);
+        Set<RowKey> cached = rows.begin(batch);
         shortRanges.cache().begin(batch);
         ranges.begin(batch);
         boolean written = false;
@@ -279,7 +280,7 @@ public final class RocksStore implements UnloggedStore {
             written = true;
         } finally {
             ranges.end();
-            rows.end(batch, written);
+            rows.end(batch, written ? cached : Set.of());
         }
     }
 

@@ -4,10 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.partita.engine.storage.WriteBatch;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +15,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The protocol: keys share stripes by their hash, and a stripe has a number that is odd while a commit changes one
  * of its keys and that is another one afterwards.
  * <ol>
- *   <li>A commit makes the stripes of its keys odd, then empties their cached rows, then writes to the
+ *   <li>A commit makes the stripes of its keys odd, then removes the keys from the cache, then writes to the
  *       database, then gives the keys that had been cached their new values, then makes the stripes even.
  *   <li>A reader that finds a row uses it. Otherwise it notes the stripe's number, reads the database, and leaves
  *       the row if the number was even and is still the same. This last look and the leaving are one step for the key
- *       (as is a removal), so that either the commit comes later and empties or removes the old row, or the
+ *       (as is its removal), so that either the commit's removal comes later and takes the old row, or the
  *       reader sees the odd number and leaves nothing.
  * </ol>
  * So while the database changes, none of the changed keys is cached, and all readers see the change at the
@@ -34,48 +33,28 @@ import org.jspecify.annotations.Nullable;
 final class RowCache {
     private static final int STRIPES = 1024;
     /** What the cache and the two arrays take besides their contents. */
-    private static final int ROW_OVERHEAD_BYTES = 144;
+    private static final int ROW_OVERHEAD_BYTES = 120;
     /** Larger rows gain little by being cached. */
     private static final int MAX_ROW_BYTES = 64 << 10;
 
-    private final Cache<RowKey, CachedRow> rows;
+    private final Cache<RowKey, byte[]> rows;
     private final boolean enabled;
     private final AtomicLongArray stripes = new AtomicLongArray(STRIPES);
     /** Odd during a commit, and another number after it. */
     private volatile long commits;
 
-    /** The rows that the running commit has emptied. For the committing thread. */
-    private Map<RowKey, CachedRow> emptied = new HashMap<>();
-
-    /** The place of a value. A commit reuses it for a value of the same length, which spares the cache a removal and an insertion. */
-    private static final class CachedRow {
-        private final int length;
-
-        /** Null while a commit changes it. */
-        private volatile byte @Nullable [] value;
-
-        /** What that commit leaves, or null if the row has to go. For the committing thread. */
-        private byte @Nullable [] next;
-
-        CachedRow(byte[] value) {
-            this.length = value.length;
-            this.value = value;
-        }
-    }
-
     RowCache(long maxBytes) {
         enabled = maxBytes > 0;
         rows = Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
-                .weigher((RowKey key, CachedRow row) -> ROW_OVERHEAD_BYTES + key.bytes().length + row.length)
+                .weigher((RowKey key, byte[] value) -> ROW_OVERHEAD_BYTES + key.bytes().length + value.length)
                 // Upkeep is a little work now and then; it needs no thread of its own.
                 .executor(Runnable::run)
                 .build();
     }
 
     byte @Nullable [] get(RowKey key) {
-        CachedRow row = rows.getIfPresent(key);
-        return row == null ? null : row.value;
+        return rows.getIfPresent(key);
     }
 
     /** To be noted before the database is read. */
@@ -99,56 +78,51 @@ final class RowCache {
             return;
         }
         int stripe = stripe(key);
-        rows.asMap().computeIfAbsent(key, same -> stripes.get(stripe) == stamp ? new CachedRow(value) : null);
+        rows.asMap().compute(key, (same, present) -> stripes.get(stripe) == stamp ? value : present);
     }
 
-    /** Hides what a batch is about to change, and keeps it out until {@link #end}. */
-    void begin(WriteBatch batch) {
+    /**
+     * Removes what a batch is about to change, and keeps it out until {@link #end}.
+     *
+     * @return the keys that were cached
+     */
+    Set<RowKey> begin(WriteBatch batch) {
         commits = commits | 1;
+        Set<RowKey> cached = new HashSet<>();
         for (WriteBatch.Change change : batch.changes()) {
             if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
                 beginAll();
                 removeRange(change);
             } else {
-                empty(new RowKey(change.key()), change.operand());
+                RowKey key = new RowKey(change.key());
+                beginStripe(stripe(key));
+                if (rows.asMap().remove(key) != null) {
+                    cached.add(key);
+                }
             }
         }
+        return cached;
     }
 
-    private void empty(RowKey key, byte @Nullable [] next) {
-        beginStripe(stripe(key));
-        CachedRow row = rows.getIfPresent(key);
-        if (row == null) {
-            // Unlike the lookup, the removal waits for a reader that is leaving the row.
-            rows.invalidate(key);
-            emptied.remove(key);
-        } else {
-            row.value = null;
-            row.next = next;
-            emptied.put(key, row);
-        }
-    }
-
-    private void refill(RowKey key, CachedRow row, byte @Nullable [] value) {
-        if (value == null || value.length > MAX_ROW_BYTES) {
-            rows.invalidate(key);
-        } else if (value.length == row.length) {
-            row.value = value;
-        } else {
-            rows.put(key, new CachedRow(value));
-        }
-    }
-
-    /** Lets the keys of a batch be cached again. A key that it has changed several times gets only its last value. */
-    void end(WriteBatch batch, boolean isWritten) {
-        emptied.forEach((key, row) -> refill(key, row, isWritten ? row.next : null));
-        // Clearing would walk a table as large as the largest batch so far.
-        emptied = new HashMap<>();
+    /**
+     * Lets the keys of a batch be cached again.
+     *
+     * @param cached the keys whose new values are worth keeping; none if the batch was not written
+     */
+    void end(WriteBatch batch, Set<RowKey> cached) {
         boolean all = false;
         for (WriteBatch.Change change : batch.changes()) {
+            byte @Nullable [] operand = change.operand();
             if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
                 removeRange(change);
                 all = true;
+            } else if (!cached.isEmpty()) {
+                RowKey key = new RowKey(change.key());
+                if (operand == null || operand.length > MAX_ROW_BYTES) {
+                    rows.invalidate(key);
+                } else if (cached.contains(key)) {
+                    rows.put(key, operand);
+                }
             }
         }
         if (all || batch.changes().size() >= STRIPES / 4) {
@@ -175,10 +149,10 @@ final class RowCache {
     private void removeRange(WriteBatch.Change range) {
         byte[] from = range.key();
         byte @Nullable [] to = range.operand();
-        Predicate<RowKey> isWithin = key -> Arrays.compareUnsigned(key.bytes(), from) >= 0
-                && (to == null || to.length == 0 || Arrays.compareUnsigned(key.bytes(), to) < 0);
-        rows.asMap().keySet().removeIf(isWithin);
-        emptied.keySet().removeIf(isWithin);
+        rows.asMap()
+                .keySet()
+                .removeIf(key -> Arrays.compareUnsigned(key.bytes(), from) >= 0
+                        && (to == null || to.length == 0 || Arrays.compareUnsigned(key.bytes(), to) < 0));
     }
 
     private void beginAll() {
