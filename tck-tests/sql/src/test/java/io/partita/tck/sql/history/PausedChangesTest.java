@@ -38,6 +38,10 @@ class PausedChangesTest {
     private static final String DELETE = "DELETE FROM pets WHERE id = 2";
     private static final String NEW_KEY = "ALTER TABLE pets DROP PRIMARY KEY, ADD PRIMARY KEY (owner, id)";
 
+    private static final String UNINDEXED =
+            "ALTER TABLE pets SET (unique_indexes = false), ADD CONSTRAINT one UNIQUE (v)";
+    private static final String LOOKUP = "SELECT id FROM pets WHERE v IN (10, 30) ORDER BY id";
+
     private static final List<String> AFTERWARDS = List.of(
             READ,
             "SELECT constraint_name, column_name FROM information_schema.key_column_usage WHERE table_name = 'pets' ORDER BY 1, ordinal_position",
@@ -74,6 +78,9 @@ class PausedChangesTest {
                             INSERT,
                             "ALTER TABLE pets ADD CONSTRAINT two UNIQUE (v, owner)")
                     .after("ALTER TABLE pets ADD CONSTRAINT one UNIQUE (v)"),
+            new Change("ALTER TABLE pets SET (unique_indexes = true)", LOOKUP, INSERT, LOOKUP).after(UNINDEXED),
+            new Change("ALTER TABLE pets DROP CONSTRAINT one, ADD CONSTRAINT two UNIQUE (v)", LOOKUP, INSERT, LOOKUP)
+                    .after(UNINDEXED),
             new Change("ALTER TABLE pets ADD CHECK (v > 7)", UPDATE),
             new Change(NEW_KEY, DELETE, INSERT, UPDATE),
             new Change(NEW_KEY, "ALTER TABLE pets DROP PRIMARY KEY, ADD PRIMARY KEY (id, owner)", INSERT),
@@ -111,6 +118,7 @@ class PausedChangesTest {
             return Stream.of(World.Kind.values())
                     .filter(kind -> kind != World.Kind.AMAZON_WITHOUT_TAGS
                             || change.sql().equals(NEW_KEY))
+                    .filter(kind -> kind == World.Kind.SERVER || !change.setUp().contains(UNINDEXED))
                     .map(kind -> dynamicTest(kind + ": " + change.sql(), () -> {
                         int stride = strides.apply(kind);
                         int step = random.nextInt(stride);
