@@ -33,7 +33,9 @@ final class Interruption implements Behaviour {
 
     @Override
     public Answer answer(Request request, Function<Request, Answer> service) {
-        boolean writes = !request.operation().matches("(Describe|List|Get|BatchGet|TransactGet|Scan|Query).*");
+        // KeepSnapshots comes from a background thread at any time, so holding it would not hold the client.
+        boolean writes =
+                !request.operation().matches("(Describe|List|Get|BatchGet|TransactGet|Scan|Query|KeepSnapshots).*");
         if (writes && holdsWrites) {
             step("before " + request.operation());
         }

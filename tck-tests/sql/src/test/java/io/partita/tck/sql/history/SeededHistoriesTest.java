@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
-import io.partita.engine.remote.doctored.DoctoredEndpoint;
+import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.history.RandomStatements.Statement;
 import java.io.IOException;
@@ -39,23 +40,35 @@ class SeededHistoriesTest {
         NONE,
         /** The owner of a change is told that its commit was refused, so it runs the change again. */
         DOUBLE_RUN,
-        /** Writes lose their schema version, so that a change overwrites or misses them. */
+        /** An insert gets past a change that is under way, which then overwrites or misses it. */
         LOST_WRITE;
 
-        Behaviour behind(Behaviour pause) {
+        Behaviour behind(Behaviour pause, ItemStore store) {
             AtomicBoolean isFirst = new AtomicBoolean(true);
             return (request, service) -> {
-                String body = this == LOST_WRITE
-                        ? request.body().replaceAll(",\"#partita.schemaVersion\":\"\\d+\"", "")
-                        : request.body();
-                Answer answer =
-                        pause.answer(new DoctoredEndpoint.Request(request.target(), request.headers(), body), service);
+                Answer answer = pause.answer(
+                        request, late -> service.apply(this == LOST_WRITE ? withCurrentVersion(late, store) : late));
                 boolean commitsTripling =
-                        request.is("AlterSchema") && body.contains("\"staged\":{\"L\":[{\"S\":\"v\"}");
+                        request.is("AlterSchema") && request.body().contains("\"staged\":{\"L\":[{\"S\":\"v\"}");
                 return this == DOUBLE_RUN && commitsTripling && isFirst.getAndSet(false)
                         ? service.apply(request)
                         : answer;
             };
+        }
+
+        /** A write without any version would not be lost, because the gate holds it until the change has ended. */
+        private static Request withCurrentVersion(Request request, ItemStore store) {
+            if (!request.is("PutItem")
+                    || !request.body().contains("\"TableName\":\"items\"")
+                    || !store.listTables().contains("items")
+                    || !store.definition("items").rules().containsKey("change")) {
+                return request;
+            }
+            long version = store.describeTable("items").schemaStatus().version();
+            return new Request(
+                    request.target(),
+                    request.headers(),
+                    request.body().replaceAll("(?<=#partita.schemaVersion\":\")\\d+", Long.toString(version)));
         }
     }
 
@@ -75,7 +88,10 @@ class SeededHistoriesTest {
                         live(World.Kind.SERVER, seed, defect);
                     }
                 })
-                .hasMessageContaining(VIOLATION);
+                .hasMessageContaining(VIOLATION)
+                .message()
+                .as("the rows show the defect, and no statement has failed because of it")
+                .doesNotContainPattern("!(?!23505)");
     }
 
     private static void live(World.Kind kind, long seed, Defect defect) throws IOException {
@@ -136,7 +152,7 @@ class SeededHistoriesTest {
             int steps = paused.sql().startsWith("ALTER") ? (kind == World.Kind.SERVER ? 16 : 64) : 3;
             Interruption pause = new Interruption(
                     kind, random.nextInt(steps), () -> meanwhile.forEach(each -> answers.add(other.run(each.sql()))));
-            String ofOwner = world.behind(defect.behind(pause), () -> owner.run(paused.sql()));
+            String ofOwner = world.behind(defect.behind(pause, world.store()), () -> owner.run(paused.sql()));
             pause.finish();
 
             Model after = states.get(0).copy();
