@@ -3,6 +3,9 @@ package io.partita.engine.partitions.index;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.catalog.Index;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,14 @@ public record IndexDifference(
             return null;
         }
         return after;
+    }
+
+    /** The storage keys of the entry to remove and of the entry to put. */
+    public List<byte[]> changedKeys() {
+        return Stream.of(removed(), put())
+                .filter(Objects::nonNull)
+                .map(IndexEntry::storageKey)
+                .toList();
     }
 
     /** By how much the number of entries grows: -1, 0 or 1. */

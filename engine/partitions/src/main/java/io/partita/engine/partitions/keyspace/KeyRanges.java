@@ -66,6 +66,15 @@ public final class KeyRanges {
         return around(key) != null;
     }
 
+    public boolean containsAny(List<byte[]> keys) {
+        for (byte[] key : keys) {
+            if (contains(key)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether it has every key of a range. */
     public boolean covers(KeyRange range) {
         KeyRange around = around(range.from());

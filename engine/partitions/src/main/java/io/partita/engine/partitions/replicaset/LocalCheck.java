@@ -6,19 +6,16 @@ import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.index.IndexDifference;
-import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
-import io.partita.engine.partitions.partition.changes.ChangeLog;
-import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.items.PreparedItem;
 import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.partition.views.RecentChanges;
+import io.partita.engine.partitions.partition.views.RecentRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -57,8 +54,7 @@ final class LocalCheck {
             return false;
         }
         List<RecentChanges.Batch> later = replica.recent().after(read.since());
-        return later != null
-                && later.stream().noneMatch(batch -> batch.keys().stream().anyMatch(ranges::contains));
+        return later != null && later.stream().noneMatch(batch -> ranges.containsAny(batch.keys()));
     }
 
     private boolean isCurrent(ReadCheck.Source source) {
@@ -75,35 +71,31 @@ final class LocalCheck {
                 indexes.add(index);
             }
         }
-        BiPredicate<@Nullable Item, @Nullable Item> matters =
-                (before, after) -> indexes.stream().anyMatch(index -> changes(source.entries(), index, before, after));
+        BiPredicate<@Nullable Item, @Nullable Item> matters = (before, after) -> indexes.stream()
+                .anyMatch(index -> source.entries()
+                        .containsAny(IndexDifference.of(index, before, after).changedKeys()));
         if (!finishCommitted(source.items(), matters)) {
             return false;
         }
         List<RecentChanges.Batch> later = replica.recent().after(source.since());
-        return later != null
-                && later.stream()
-                        .flatMap(batch -> batch.records().stream())
-                        .filter(row -> isUnindexed(source, row.key()))
-                        .map(row -> ChangeRecord.decode(
-                                ChangeLog.sequenceOf(row.key()), Objects.requireNonNull(row.operand())))
-                        .noneMatch(change -> matters.test(change.before(), change.after()));
+        return later != null && indexes.stream().noneMatch(index -> changeEntries(later, source, index));
     }
 
-    private boolean isUnindexed(ReadCheck.Source source, byte[] recordKey) {
-        PartitionPlace place = catalog.place(Keyspace.idOf(recordKey));
-        return ChangeLog.sequenceOf(recordKey) > source.since()
+    private boolean changeEntries(List<RecentChanges.Batch> batches, ReadCheck.Source source, Index index) {
+        for (RecentChanges.Batch batch : batches) {
+            for (RecentRecord change : batch.records()) {
+                if (isUnindexed(source, change) && source.entries().containsAny(change.changedKeys(index))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isUnindexed(ReadCheck.Source source, RecentRecord change) {
+        PartitionPlace place = catalog.place(change.partition());
+        return change.sequence() > source.since()
                 && (place == null || place.table().id() == source.table());
-    }
-
-    private static boolean changes(KeyRanges entries, Index index, @Nullable Item before, @Nullable Item after) {
-        IndexDifference difference = IndexDifference.of(index, before, after);
-        return (has(entries, difference.before()) || has(entries, difference.after()))
-                && (difference.removed() != null || difference.put() != null);
-    }
-
-    private static boolean has(KeyRanges entries, @Nullable IndexEntry entry) {
-        return entry != null && entries.contains(entry.storageKey());
     }
 
     private boolean isServed(KeyRanges ranges) {

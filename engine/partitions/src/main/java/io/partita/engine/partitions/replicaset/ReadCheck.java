@@ -30,7 +30,7 @@ public record ReadCheck(List<Read> reads, List<Source> sources, boolean isShared
      */
     public record Source(int table, long since, KeyRanges items, KeyRanges entries) {}
 
-    /** The check that passes only if both do. Sources of one position become one, so that the leader decodes each later change once. */
+    /** The check that passes only if both do. Sources of one position become one, so that the leader looks at each later change once. */
     public ReadCheck and(ReadCheck other) {
         List<Read> allReads = new ArrayList<>(reads);
         allReads.addAll(other.reads);

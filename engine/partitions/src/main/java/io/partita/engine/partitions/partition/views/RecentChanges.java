@@ -1,6 +1,8 @@
 package io.partita.engine.partitions.partition.views;
 
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
+import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.storage.WriteBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ public final class RecentChanges {
      * @param keys of items and index entries
      * @param records the new rows of the change log
      */
-    public record Batch(long position, List<byte[]> keys, List<WriteBatch.Change> records, long bytes) {}
+    public record Batch(long position, List<byte[]> keys, List<RecentRecord> records, long bytes) {}
 
     public RecentChanges(long position) {
         this.forgotten = position;
@@ -53,7 +55,7 @@ public final class RecentChanges {
     /** Keeps a batch that is in the store. The caller has not yet removed the locks that the batch ends from memory. */
     public void record(long index, WriteBatch batch) {
         List<byte[]> keys = new ArrayList<>();
-        List<WriteBatch.Change> records = new ArrayList<>();
+        List<RecentRecord> records = new ArrayList<>();
         long weight = 0;
         for (WriteBatch.Change change : batch.changes()) {
             int space = change.key()[0];
@@ -67,8 +69,9 @@ public final class RecentChanges {
                 keys.add(change.key());
                 weight += BYTES_OF_AN_OBJECT + change.key().length;
             } else if (space == Space.CHANGES.code() && change.kind() == WriteBatch.Kind.PUT) {
-                records.add(change);
-                weight += BYTES_OF_AN_OBJECT + Objects.requireNonNull(change.operand()).length;
+                byte[] encoded = Objects.requireNonNull(change.operand());
+                records.add(new RecentRecord(Keyspace.idOf(change.key()), ChangeLog.sequenceOf(change.key()), encoded));
+                weight += BYTES_OF_AN_OBJECT + encoded.length;
             }
         }
         if (weight > 0) {
