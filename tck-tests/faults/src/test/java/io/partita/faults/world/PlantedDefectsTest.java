@@ -46,20 +46,20 @@ final class PlantedDefectsTest {
     List<DynamicTest> eachDefectIsFound() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
-                planted(new StaleStrongRead(), 83, Focus.TRANSACTIONS, WRONG_HISTORY),
-                planted(new DroppedChange(), 42, Focus.NONE, WRONG_INDEX),
-                planted(new DroppedAtSplit(), 154, Focus.PARTITIONS, WRONG_INDEX),
+                planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),
+                planted(new DroppedChange(), 70, Focus.NONE, WRONG_INDEX),
+                planted(new DroppedAtSplit(), 158, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
-                planted(new Reordering(), 5, Focus.NONE, WRONG_INDEX),
-                planted(new BlindRecovery(), 627, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new EarlyClosing(), 110, Focus.TIMES, NOT_SERIALIZABLE),
+                planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
+                planted(new BlindRecovery(), 651, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new EarlyClosing(), 124, Focus.TIMES, NOT_SERIALIZABLE),
                 planted(new TimelessMove(), 456, Focus.TIMES, "commit time goes back"),
                 planted(new UnawaitedIndex(), 358, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new HalfLargeCommit(), 6, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
-                planted(new LostGuards(), 283, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new UncheckedLocks(), 10, Focus.LOCKS, NOT_SERIALIZABLE),
-                planted(new ForgottenParent(), 9, Focus.STREAMS, "The stream "),
+                planted(new HalfLargeCommit(), 7, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
+                planted(new LostGuards(), 369, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new UncheckedLocks(), 11, Focus.LOCKS, NOT_SERIALIZABLE),
+                planted(new ForgottenParent(), 13, Focus.STREAMS, "The stream "),
                 planted(new LateChild(), 1, Focus.STREAMS, "lists no child"),
                 planted(SpoiledLog.MISSING, 1, Focus.BACKUPS, "/log/.* is missing"),
                 planted(SpoiledLog.DOUBLED, 1, Focus.BACKUPS, "/log/.* is a copy of"),
@@ -68,16 +68,16 @@ final class PlantedDefectsTest {
                 planted(new UnclosedCut(), 22, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new TimelessMove(), 64, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new BlindAlter(), 2, Focus.SCHEMAS, "lacks an acknowledged column"),
-                planted(new ForgottenTokens(), 125, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new ForgottenTokens(), 157, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 157, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new HalfRead(), 58, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
+                planted(new HalfRead(), 77, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new DoubleCommit(), 3, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(
                         new SecondFounding(),
                         3,
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
-                planted(new EarlyDeparture(), 8, Focus.REMOVAL, "deletes a replica whose vote still counts"));
+                planted(new EarlyDeparture(), 15, Focus.REMOVAL, "deletes a replica whose vote still counts"));
     }
 
     /**

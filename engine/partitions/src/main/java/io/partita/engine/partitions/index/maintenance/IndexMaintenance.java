@@ -13,10 +13,14 @@ import io.partita.engine.partitions.command.IndexCommand.CorrectSizes;
 import io.partita.engine.partitions.partition.PartitionCount;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
@@ -138,10 +142,23 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         boolean moved = true;
         while (moved && loop.isActive()) {
             moved = false;
-            for (int partition : source.changes().waiting()) {
-                moved |= maintenance(partition).tryAdvance();
+            for (List<PartitionMaintenance> ofTable : waitingByTable()) {
+                for (Iterator<PartitionMaintenance> rest = ofTable.iterator(); rest.hasNext(); ) {
+                    moved |= PartitionMaintenance.tryAdvance(rest, new MaintenanceRound(source));
+                }
             }
         }
+    }
+
+    /** Tables share no round. Otherwise an index that cannot be reached would keep the readers and writers of other tables from taking their turn. */
+    private Collection<List<PartitionMaintenance>> waitingByTable() {
+        Map<Optional<Integer>, List<PartitionMaintenance>> tables = new LinkedHashMap<>();
+        for (int partition : source.changes().waiting()) {
+            Optional<Integer> table = Optional.ofNullable(source.place(partition))
+                    .map(place -> place.table().id());
+            tables.computeIfAbsent(table, id -> new ArrayList<>()).add(maintenance(partition));
+        }
+        return tables.values();
     }
 
     /** What partitions hold that were split; for as long as that takes indexes go on. */

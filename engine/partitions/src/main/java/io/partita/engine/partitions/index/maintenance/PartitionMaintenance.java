@@ -1,11 +1,9 @@
 package io.partita.engine.partitions.index.maintenance;
 
 import io.partita.engine.api.Pending;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
-import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.ApplyChanges;
 import io.partita.engine.partitions.command.IndexCommand.BeginChanges;
 import io.partita.engine.partitions.command.IndexCommand.Route;
@@ -14,6 +12,7 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -24,11 +23,6 @@ import java.util.function.BooleanSupplier;
  * on; one at a time does.
  */
 final class PartitionMaintenance {
-    private static final int MAX_RECORDS = 512;
-
-    /** With one more record, which may hold an item before and after, what is made of them fits an entry of a log. */
-    private static final int MAX_BYTES = 1 << 20;
-
     private final int partition;
     private final IndexSource source;
     private final Lock lock;
@@ -51,12 +45,34 @@ final class PartitionMaintenance {
         return takenIn >= sequence;
     }
 
-    /** Moves on by some changes unless another thread is at it; false if there was nothing to do, or no turn to have. */
-    boolean tryAdvance() {
+    /** Moves on the next partitions that fit one round, except those that another thread is at; false if it has found nothing to do. */
+    static boolean tryAdvance(Iterator<PartitionMaintenance> partitions, MaintenanceRound round) {
+        List<Lock> held = new ArrayList<>();
+        try {
+            List<Pending<Boolean>> steps = new ArrayList<>();
+            while (round.hasRoom() && partitions.hasNext()) {
+                PartitionMaintenance next = partitions.next();
+                if (next.tryLock()) {
+                    held.add(next.lock);
+                    steps.add(next.join(round));
+                }
+            }
+            round.send();
+            boolean moved = false;
+            for (Pending<Boolean> step : steps) {
+                moved |= step.get();
+            }
+            return moved;
+        } finally {
+            held.forEach(Lock::unlock);
+        }
+    }
+
+    private boolean tryLock() {
         try {
             // Unlike a plain tryLock, this does not pass the threads that wait. Steady writes would otherwise starve
             // them.
-            return lock.tryLock(0, TimeUnit.NANOSECONDS) && advanceInTurn(() -> true);
+            return lock.tryLock(0, TimeUnit.NANOSECONDS);
         } catch (InterruptedException closing) {
             Thread.currentThread().interrupt();
             return false;
@@ -93,49 +109,61 @@ final class PartitionMaintenance {
     }
 
     private boolean advance() {
+        MaintenanceRound round = new MaintenanceRound(source);
+        Pending<Boolean> step = join(round);
+        round.send();
+        return step.get();
+    }
+
+    /** Adds the next step to a round. The result completes the step, and says whether there was something to do. */
+    private Pending<Boolean> join(MaintenanceRound round) {
         long version = source.replica().catalog().version();
-        try {
-            return advanceOnce();
-        } catch (StoreException refused) {
+        return nextStep(round).recover(refused -> {
             if (source.isOutdated(version, refused)) {
                 return true;
             }
             throw refused;
-        }
+        });
     }
 
-    private boolean advanceOnce() {
+    private Pending<Boolean> nextStep(MaintenanceRound round) {
         // The catalog is read after the end of the records, so it knows every index that they are meant for.
         long last = source.changes().last(partition);
         PartitionPlace place = source.place(partition);
         if (place == null) {
             takenIn = Long.MAX_VALUE;
-            return false;
+            return Pending.of(false);
         }
         SplitRecord origin = source.changes().origin(partition);
         if (origin != null) {
-            return !source.changes().isHeldBack(partition) && begin(place, origin);
+            return source.changes().isHeldBack(partition)
+                    ? Pending.of(false)
+                    : Pending.deferred(() -> begin(place, origin));
         }
-        List<ChangeRecord> records =
-                takenIn >= last ? List.of() : source.changes().read(partition, takenIn, last, MAX_RECORDS, MAX_BYTES);
+        List<ChangeRecord> records = takenIn >= last ? List.of() : round.read(partition, takenIn, last);
         if (records.isEmpty()) {
             // Another thread or leader has taken in all changes: this step only removes the records.
             takenIn = Math.max(takenIn, last);
         }
         if (records.isEmpty() && takenInRecords.isEmpty()) {
-            return false;
+            return Pending.of(false);
         }
-        List<Pending<Result>> proposals = new ArrayList<>(source.propose(mutations(place, records), ApplyChanges::new));
+        List<Pending<Result>> proposals = new ArrayList<>();
+        mutations(place, records)
+                .commands(ApplyChanges::new)
+                .forEach((target, commands) -> commands.forEach(command -> proposals.add(round.add(target, command))));
         if (!takenInRecords.isEmpty()) {
             // They are durable in the indexes by now.
-            proposals.addAll(source.propose(List.of(new IndexCommand.TrimChanges(partition, takenInRecords))));
+            proposals.add(round.trim(partition, takenInRecords));
         }
-        proposals.forEach(Pending::get);
-        if (!records.isEmpty()) {
-            takenIn = records.get(records.size() - 1).sequence();
-        }
-        takenInRecords = records.stream().map(ChangeRecord::sequence).toList();
-        return true;
+        return Pending.deferred(() -> {
+            proposals.forEach(Pending::get);
+            if (!records.isEmpty()) {
+                takenIn = records.get(records.size() - 1).sequence();
+            }
+            takenInRecords = records.stream().map(ChangeRecord::sequence).toList();
+            return true;
+        });
     }
 
     /**

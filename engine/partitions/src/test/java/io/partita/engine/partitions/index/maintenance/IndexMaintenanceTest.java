@@ -15,9 +15,11 @@ import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.IndexCommand.TrimChanges;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import io.partita.engine.partitions.replicaset.LocalReplicaSet;
+import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.storage.open.OrderedStores;
@@ -27,9 +29,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class IndexMaintenanceTest {
     private static final TableDefinition DEFINITION = TableDefinition.of("table", Samples.PK)
@@ -84,14 +91,52 @@ final class IndexMaintenanceTest {
                 set, maintenance -> assertThat(maintenance.catchUp(table.id())).isFalse());
     }
 
-    private void withMaintenance(LocalReplicaSet set, Consumer<IndexMaintenance> use) {
+    /** The last request removes the records that the earlier ones have taken in. */
+    @ParameterizedTest
+    @CsvSource({"1, 200, 1, 2", "32, 200, 1, 2", "32, 1000, 1, 4", "32, 15, 100000, 3"})
+    void partitionsShareTheirRequestsUpToABound(int partitions, int items, int bytes, int expectedRequests)
+            throws InterruptedException {
+        apply(new CatalogCommand.CreateTable(DEFINITION, Instant.EPOCH, partitions, Placement.EMBEDDED));
+        Table table = Objects.requireNonNull(replica.catalog().table("table"));
+        List<Item> written = IntStream.range(0, items)
+                .mapToObj(i -> Samples.item("pk", "key" + i, "g", "value" + i, "text", "x".repeat(bytes)))
+                .toList();
+        written.forEach(item -> apply(
+                new ItemCommand.PutItem(Objects.requireNonNull(table.items().keyOf(item)), item, null, false)));
+
+        LocalReplicaSet set = new LocalReplicaSet(
+                new SingleReplicaGroup(replica, GroupLimits.DEFAULT), () -> replica, IndexBacklog.IGNORED);
+        AtomicInteger requests = new AtomicInteger();
+        ReplicaSets counting = id -> {
+            requests.incrementAndGet();
+            return set;
+        };
         ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
-        try (IndexMaintenance maintenance = new IndexMaintenance(
-                new IndexSource(0, () -> replica, id -> set),
+        try (IndexMaintenance maintenance = maintenance(counting, executor)) {
+            maintenance.resume();
+            // The work that is already scheduled still runs.
+            executor.shutdown();
+            assertThat(executor.awaitTermination(10, TimeUnit.MINUTES)).isTrue();
+        }
+
+        Keyspace index = table.globalIndexes().get(0).keyspace();
+        assertThat(written).allMatch(item -> item.equals(set.get(Objects.requireNonNull(index.keyOf(item)), false)));
+        assertThat(replica.changes().waiting()).isEmpty();
+        assertThat(requests).hasValue(expectedRequests);
+    }
+
+    private IndexMaintenance maintenance(ReplicaSets sets, ScheduledExecutorService executor) {
+        return new IndexMaintenance(
+                new IndexSource(0, () -> replica, sets),
                 (filled, index) -> {},
                 executor,
                 new IndexMaintenance.Bounds(Duration.ofHours(1), 1, Duration.ofHours(1)),
-                new IndexMaintenance.Waits(() -> 0, ReentrantLock::new))) {
+                new IndexMaintenance.Waits(() -> 0, ReentrantLock::new));
+    }
+
+    private void withMaintenance(LocalReplicaSet set, Consumer<IndexMaintenance> use) {
+        ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
+        try (IndexMaintenance maintenance = maintenance(id -> set, executor)) {
             use.accept(maintenance);
         } finally {
             executor.shutdownNow();
