@@ -33,9 +33,7 @@ final class Interruption implements Behaviour {
 
     @Override
     public Answer answer(Request request, Function<Request, Answer> service) {
-        // KeepSnapshots comes from a background thread at any time, so holding it would not hold the client.
-        boolean writes =
-                !request.operation().matches("(Describe|List|Get|BatchGet|TransactGet|Scan|Query|KeepSnapshots).*");
+        boolean writes = !request.operation().matches("(Describe|List|Get|BatchGet|TransactGet|Scan|Query).*");
         if (writes && holdsWrites) {
             step("before " + request.operation());
         }

@@ -45,7 +45,9 @@ final class World implements AutoCloseable {
         this.kind = kind;
         if (kind == Kind.SERVER) {
             DoctoredEndpoint server = new DoctoredEndpoint();
-            server.doctor(request -> gateway.answer(request, server::forward));
+            // Any client may send KeepSnapshots in the background, so it is no step of a statement.
+            server.doctor(request ->
+                    request.is("KeepSnapshots") ? server.forward(request) : gateway.answer(request, server::forward));
             endpoint = server::close;
             store = server.store();
             address = server.listen();
@@ -104,7 +106,7 @@ final class World implements AutoCloseable {
         nanos.addAndGet(time.toNanos());
     }
 
-    /** Does something while all requests go through a gateway. */
+    /** Does something while the requests of statements go through a gateway. */
     <T> T behind(Behaviour other, Supplier<T> work) {
         Behaviour before = gateway;
         gateway = other;
