@@ -11,9 +11,9 @@ public final class RecentRecord {
     private final int partition;
     private final long sequence;
     private final byte[] encoded;
-    private volatile @Nullable ChangedKeys last;
+    private volatile @Nullable KeysInIndex last;
 
-    private record ChangedKeys(int index, List<byte[]> keys) {}
+    private record KeysInIndex(int index, List<byte[]> keys) {}
 
     RecentRecord(int partition, long sequence, byte[] encoded) {
         this.partition = partition;
@@ -31,10 +31,10 @@ public final class RecentRecord {
 
     /** The storage keys of the entries that it changes in an index. */
     public List<byte[]> changedKeys(Index index) {
-        ChangedKeys known = last;
+        KeysInIndex known = last;
         if (known == null || known.index() != index.id()) {
             ChangeRecord change = ChangeRecord.decode(sequence, encoded);
-            known = new ChangedKeys(
+            known = new KeysInIndex(
                     index.id(),
                     IndexDifference.of(index, change.before(), change.after()).changedKeys());
             last = known;
