@@ -56,8 +56,11 @@ final class IndexFill {
             finish(place, index);
             return false;
         }
-        if (isTakenIn(
-                version, source.propose(mutations, (route, range, entries) -> new FillEntries(route, asOf, entries)))) {
+        MaintenanceRound round = new MaintenanceRound(source);
+        List<Pending<Result>> proposals =
+                round.add(mutations, (route, range, entries) -> new FillEntries(route, asOf, entries));
+        round.send();
+        if (isTakenIn(version, proposals)) {
             record(partition, lastKey);
         }
         return true;

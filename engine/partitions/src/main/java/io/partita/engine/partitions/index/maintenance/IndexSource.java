@@ -12,7 +12,6 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,14 +70,5 @@ public record IndexSource(int replicaSetId, Supplier<Replica> current, ReplicaSe
     /** Does commands of this set. */
     List<Pending<Result>> propose(List<Command> commands) {
         return commands.isEmpty() ? List.of() : sets.set(replicaSetId).propose(commands);
-    }
-
-    /** Sends mutations to the sets that host their targets: all requests first, then it waits for the answers. */
-    List<Pending<Result>> propose(RoutedMutations mutations, RoutedMutations.Step step) {
-        List<Pending<Result>> proposals = new ArrayList<>();
-        mutations
-                .commands(step)
-                .forEach((target, commands) -> proposals.addAll(sets.set(target).propose(commands)));
-        return proposals;
     }
 }

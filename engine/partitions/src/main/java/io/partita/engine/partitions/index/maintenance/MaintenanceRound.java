@@ -49,7 +49,16 @@ final class MaintenanceRound {
         return add(source.replicaSetId(), new TrimChanges(partition, sequences));
     }
 
-    Pending<Result> add(int replicaSetId, Command command) {
+    /** Adds the commands that take mutations into the partitions of indexes. */
+    List<Pending<Result>> add(RoutedMutations mutations, RoutedMutations.Step step) {
+        List<Pending<Result>> results = new ArrayList<>();
+        mutations
+                .commands(step)
+                .forEach((target, commands) -> commands.forEach(command -> results.add(add(target, command))));
+        return results;
+    }
+
+    private Pending<Result> add(int replicaSetId, Command command) {
         List<Command> commands = commandsBySet.computeIfAbsent(replicaSetId, id -> new ArrayList<>());
         int position = commands.size();
         commands.add(command);

@@ -148,10 +148,7 @@ final class PartitionMaintenance {
         if (records.isEmpty() && takenInRecords.isEmpty()) {
             return Pending.of(false);
         }
-        List<Pending<Result>> proposals = new ArrayList<>();
-        mutations(place, records)
-                .commands(ApplyChanges::new)
-                .forEach((target, commands) -> commands.forEach(command -> proposals.add(round.add(target, command))));
+        List<Pending<Result>> proposals = new ArrayList<>(round.add(mutations(place, records), ApplyChanges::new));
         if (!takenInRecords.isEmpty()) {
             // They are durable in the indexes by now.
             proposals.add(round.trim(partition, takenInRecords));
