@@ -78,13 +78,14 @@ final class LocalCheck {
             return false;
         }
         List<RecentChanges.Batch> later = replica.recent().after(source.since());
-        return later != null && indexes.stream().noneMatch(index -> changeEntries(later, source, index));
+        return later != null && !changeEntries(later, source, table);
     }
 
-    private boolean changeEntries(List<RecentChanges.Batch> batches, ReadCheck.Source source, Index index) {
+    private boolean changeEntries(List<RecentChanges.Batch> batches, ReadCheck.Source source, Table table) {
         for (RecentChanges.Batch batch : batches) {
             for (RecentRecord change : batch.records()) {
-                if (isUnindexed(source, change) && source.entries().containsAny(change.changedKeys(index))) {
+                if (isUnindexed(source, change)
+                        && source.entries().containsAny(replica.recent().changedEntries(batch, change, table))) {
                     return true;
                 }
             }

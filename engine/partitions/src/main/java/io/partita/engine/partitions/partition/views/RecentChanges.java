@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.views;
 
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -16,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * One thread records; any thread may ask.
  */
 public final class RecentChanges {
-    /** Enough for about 20,000 small changes. */
+    /** Enough for about 20,000 small changes, or half as many with the keys of their index entries. */
     private static final long MOST_BYTES = 4L << 20;
 
-    private static final int BYTES_OF_AN_OBJECT = 64;
+    static final int BYTES_OF_AN_OBJECT = 64;
 
     private final Deque<Batch> batches = new ArrayDeque<>();
     private long bytes;
@@ -34,6 +35,7 @@ public final class RecentChanges {
      *
      * @param keys of items and index entries
      * @param records the new rows of the change log
+     * @param bytes without the keys that its records keep
      */
     public record Batch(long position, List<byte[]> keys, List<RecentRecord> records, long bytes) {}
 
@@ -67,11 +69,11 @@ public final class RecentChanges {
                     return;
                 }
                 keys.add(change.key());
-                weight += BYTES_OF_AN_OBJECT + change.key().length;
+                weight += weight(change.key());
             } else if (space == Space.CHANGES.code() && change.kind() == WriteBatch.Kind.PUT) {
                 byte[] encoded = Objects.requireNonNull(change.operand());
                 records.add(new RecentRecord(Keyspace.idOf(change.key()), ChangeLog.sequenceOf(change.key()), encoded));
-                weight += BYTES_OF_AN_OBJECT + encoded.length;
+                weight += weight(encoded);
             }
         }
         if (weight > 0) {
@@ -79,12 +81,42 @@ public final class RecentChanges {
         }
     }
 
+    static long weight(byte[] array) {
+        return BYTES_OF_AN_OBJECT + (long) array.length;
+    }
+
+    /** The storage keys of the entries that a record of a batch changes in the global indexes of its table. They are kept for later checks. */
+    public List<byte[]> changedEntries(Batch batch, RecentRecord change, Table table) {
+        List<byte[]> keys = change.keptKeys(table);
+        if (keys == null) {
+            keys = change.decodeKeys(table);
+            keep(batch, change, table, keys);
+        }
+        return keys;
+    }
+
+    private synchronized void keep(Batch batch, RecentRecord change, Table table, List<byte[]> keys) {
+        if (batch.position() > forgotten) {
+            long before = change.keptBytes();
+            change.keep(table, keys);
+            grow(change.keptBytes() - before);
+        }
+    }
+
     private synchronized void add(Batch batch) {
         batches.addFirst(batch);
-        bytes += batch.bytes();
+        grow(batch.bytes());
+    }
+
+    /** Forgets the oldest batches to make room. The caller holds the monitor. */
+    private void grow(long growth) {
+        bytes += growth;
         while (bytes > MOST_BYTES) {
             Batch oldest = batches.removeLast();
             bytes -= oldest.bytes();
+            for (RecentRecord change : oldest.records()) {
+                bytes -= change.keptBytes();
+            }
             forgotten = oldest.position();
         }
     }
