@@ -59,7 +59,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <tests.compiler.level>1</tests.compiler.level>
-    <tests.heap>-Xmx2g</tests.heap>
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
@@ -686,7 +685,7 @@
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
             <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC ${tests.heap} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <plugin>
