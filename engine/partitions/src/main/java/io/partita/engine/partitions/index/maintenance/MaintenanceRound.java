@@ -52,9 +52,7 @@ final class MaintenanceRound {
     /** Adds the commands that take mutations into the partitions of indexes. */
     List<Pending<Result>> add(RoutedMutations mutations, RoutedMutations.Step step) {
         List<Pending<Result>> results = new ArrayList<>();
-        mutations
-                .commands(step)
-                .forEach((target, commands) -> commands.forEach(command -> results.add(add(target, command))));
+        mutations.forEachCommand(step, (target, command) -> results.add(add(target, command)));
         return results;
     }
 

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** What changes of one source partition mean to the partitions of global indexes, in the order of the changes. */
 final class RoutedMutations {
@@ -50,12 +51,9 @@ final class RoutedMutations {
         Command command(Route route, HashRange range, List<Mutation> mutations);
     }
 
-    /** One command for each partition that something changes in, by the sets that host them. */
-    Map<Integer, List<Command>> commands(Step step) {
-        Map<Integer, List<Command>> commands = new LinkedHashMap<>();
-        byTarget.forEach((target, mutations) -> commands.computeIfAbsent(
-                        target.replicaSetId(), replicaSetId -> new ArrayList<>())
-                .add(step.command(new Route(source, target.id()), target.range(), mutations)));
-        return commands;
+    /** Hands over one command for each partition that something changes in, with the replica set that hosts it. */
+    void forEachCommand(Step step, BiConsumer<Integer, Command> action) {
+        byTarget.forEach((target, mutations) -> action.accept(
+                target.replicaSetId(), step.command(new Route(source, target.id()), target.range(), mutations)));
     }
 }
