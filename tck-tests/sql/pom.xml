@@ -22,8 +22,9 @@
     <excluded.psql>psql</excluded.psql>
     <excluded.clients>clients</excluded.clients>
     <golden.turns>true</golden.turns>
-    <!-- This module ends the build, and most of its tests use one thread. -->
-    <forkCount>2</forkCount>
+    <!-- This module takes longest, and most of its tests use one thread. -->
+    <sql.forks>2</sql.forks>
+    <forkCount>${sql.forks}</forkCount>
   </properties>
 
   <dependencies>

@@ -107,6 +107,7 @@ class RollingRestartTest {
     private static void restartAll(ProcessCluster cluster, Runnable beforeTheLast) throws Exception {
         cluster.start();
         List<Request> history;
+        String summary;
         try (Load load = new Load(cluster, CLIENTS, 1)) {
             load.awaitWrites(WRITES);
             restart(cluster, load, 0);
@@ -114,9 +115,11 @@ class RollingRestartTest {
             beforeTheLast.run();
             restart(cluster, load, 2);
             history = load.stop();
-            System.out.println("RollingRestartTest: " + load.summary());
+            summary = load.summary();
         }
+        System.out.println("RollingRestartTest: " + summary);
         assertThat(history)
+                .as("%s", summary)
                 .isNotEmpty()
                 .filteredOn(request -> request.outcome() != Outcome.DONE)
                 .isEmpty();
