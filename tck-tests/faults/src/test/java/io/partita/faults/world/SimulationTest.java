@@ -13,6 +13,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Worlds in which nothing is wrong but what must be expected. */
 final class SimulationTest {
+    /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
+    private static final int REMOVALS = 4;
 
     @Test
     void everySeedIsAsItMustBe() {
@@ -27,16 +29,18 @@ final class SimulationTest {
         long unknown = 0;
         Map<String, Integer> events = new TreeMap<>();
         // A world uses one processor, and shares nothing with the others.
-        List<World.Summary> worlds = LongStream.range(first, first + seeds)
+        List<World.Summary> worlds = LongStream.range(0, seeds + REMOVALS)
                 .parallel()
-                .mapToObj(seed -> World.live(seed, Defect.NONE))
+                .mapToObj(i -> i < seeds
+                        ? World.live(first + i, Defect.NONE)
+                        : World.live(i - seeds + 1, Defect.NONE, Focus.REMOVAL))
                 .toList();
         for (World.Summary summary : worlds) {
             summary.trace().events().forEach((event, count) -> events.merge(event, count, Integer::sum));
             answered += summary.answered();
             unknown += summary.unknown();
         }
-        System.out.println("Simulated " + seeds + " clusters: " + answered + " operations answered, " + unknown
+        System.out.println("Simulated " + worlds.size() + " clusters: " + answered + " operations answered, " + unknown
                 + " of unknown outcome, " + events);
         assertThat(answered).isGreaterThan(seeds * 20);
         assertThat(unknown).isPositive();
