@@ -60,7 +60,7 @@ public final class StoreLease implements AutoCloseable {
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
-                    "execution=server got no session. That needs jdbc:partita:// without cache or proxy, a valid key, and a server of the driver's release with room for a session; execution=auto works without one");
+                    "execution=server got no session. That needs jdbc:partita:// without cache or proxy, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
         }
         return remote == null ? local : remote;
     }

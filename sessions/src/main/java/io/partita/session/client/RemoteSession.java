@@ -18,8 +18,8 @@ import io.partita.session.LocalSession;
 import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import io.partita.session.StatementEffect;
-import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
+import io.partita.session.wire.Protocol;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
@@ -61,16 +61,21 @@ public final class RemoteSession implements SqlSession {
         if (isClosed) {
             throw new QueryException(QueryErrorCode.SESSION_CLOSED, "the connection is closed");
         } else if ((channel == null || !channel.isOpen()) && !isRefused()) {
-            SessionLink link = dial(limit);
-            channel = link == null ? null : new SessionChannel(link, source);
-            nextDial = source.nanoTime().getAsLong() + (link == null ? REFUSAL_NANOS : 0);
+            channel = dial(limit);
+            nextDial = source.nanoTime().getAsLong() + (channel == null ? REFUSAL_NANOS : 0);
         }
         return channel;
     }
 
-    private @Nullable SessionLink dial(CallLimit limit) {
+    private @Nullable SessionChannel dial(CallLimit limit) {
         try {
-            return limit.apply(() -> source.dialler().dial(Messages.PROTOCOL, source.tablePrefix()));
+            for (Protocol protocol : Protocol.NEWEST_FIRST) {
+                SessionLink link = limit.apply(() -> source.dialler().dial(protocol.name(), source.tablePrefix()));
+                if (link != null) {
+                    return new SessionChannel(link, protocol, source);
+                }
+            }
+            return null;
         } catch (StoreException unreachable) {
             throw QueryException.of(unreachable);
         }

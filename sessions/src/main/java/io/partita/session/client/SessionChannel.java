@@ -8,6 +8,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.session.wire.Messages;
+import io.partita.session.wire.Protocol;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.io.IOException;
@@ -37,14 +38,15 @@ final class SessionChannel {
     private final ReentrantLock turn = new ReentrantLock();
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
     private volatile Reply.Standing standing = Reply.Standing.NEW;
-    private final Messages messages = new Messages();
+    private final Messages messages;
 
     /** Requests that free something, and wait for the turn. They go before any other. */
     private final Queue<SessionRequest> releases = new ConcurrentLinkedQueue<>();
 
     private long lastSign;
 
-    SessionChannel(SessionLink link, SessionSource source) {
+    SessionChannel(SessionLink link, Protocol protocol, SessionSource source) {
+        this.messages = new Messages(protocol);
         this.link = link;
         this.source = source;
         this.lastSign = now();
@@ -107,7 +109,7 @@ final class SessionChannel {
     private @Nullable SessionFrame frameIfFits(SessionRequest request) {
         try {
             return messages.of(request);
-        } catch (QueryException tooLarge) {
+        } catch (QueryException tooLargeOrTooNew) {
             return null;
         }
     }
@@ -207,7 +209,7 @@ final class SessionChannel {
             long progress = link.progress();
             SessionFrame frame = receive(STEP_MILLIS);
             if (frame != null && frame.type() == Messages.PROGRESS && limit instanceof Execution execution) {
-                execution.report(Messages.progress(frame));
+                execution.report(messages.progress(frame));
             }
             if (frame != null || link.progress() != progress) {
                 lastSign = now();

@@ -34,7 +34,7 @@ final class SessionState {
     private final SessionLimits limits;
     private final Consumer<Execution.Progress> progress;
     private final ServedTransaction transaction;
-    private final Messages messages = new Messages();
+    private final Messages messages;
     private final Stopper stopper = new Stopper();
 
     /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
@@ -49,10 +49,11 @@ final class SessionState {
     private @Nullable SessionOptions lastAsked;
     private SessionOptions lastGranted = SessionOptions.DEFAULT;
 
-    SessionState(UserWorkspace workspace, SessionLimits limits, Consumer<SessionFrame> client) {
+    SessionState(Messages messages, UserWorkspace workspace, SessionLimits limits, Consumer<SessionFrame> client) {
+        this.messages = messages;
         this.workspace = workspace;
         this.limits = limits;
-        this.progress = step -> client.accept(Messages.of(step));
+        this.progress = step -> client.accept(messages.of(step));
         this.transaction = new ServedTransaction(workspace);
     }
 

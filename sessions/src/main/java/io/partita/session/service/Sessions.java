@@ -6,6 +6,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.wire.Messages;
+import io.partita.session.wire.Protocol;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,18 +53,23 @@ public final class Sessions implements SessionService {
     }
 
     @Override
-    public String protocol() {
-        return Messages.PROTOCOL;
+    public boolean speaks(String protocol) {
+        return Protocol.named(protocol).isPresent();
     }
 
     @Override
-    public synchronized @Nullable Listener open(User user, String tablePrefix, Client client) {
+    public synchronized @Nullable Listener open(String protocol, User user, String tablePrefix, Client client) {
+        Messages messages = new Messages(Protocol.named(protocol).orElseThrow());
         Shared shared = place(user, tablePrefix);
         if (shared == null) {
             return null;
         }
         ServedSession session = new ServedSession(
-                user, client, sender -> new SessionState(shared.workspace(), limits, sender), workers, this::leave);
+                user,
+                client,
+                sender -> new SessionState(messages, shared.workspace(), limits, sender),
+                workers,
+                this::leave);
         enter(session, shared);
         return session;
     }

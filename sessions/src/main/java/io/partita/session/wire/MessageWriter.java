@@ -71,7 +71,7 @@ final class MessageWriter {
         }
     }
 
-    @SuppressWarnings("EnumOrdinal") // The name of the protocol changes with the order.
+    @SuppressWarnings("EnumOrdinal") // ReleasedMessagesTest pins the order.
     void value(@Nullable AttributeValue value) {
         if (value == null) {
             bytes.writeVariable(TYPES.size());

@@ -4,9 +4,7 @@ import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.SessionOptions;
 import java.nio.charset.StandardCharsets;
-import java.util.UUID;
 import java.util.function.IntConsumer;
 
 /**
@@ -29,27 +27,15 @@ public final class Messages {
     /** The server's last frame, with a reason. A request that has no reply before it was not executed. */
     public static final byte FAREWELL = '.';
 
-    /** Raise this if the meaning of a message or the bytes of a leaf change. A change of a record changes the protocol by itself. */
-    private static final int REVISION = 2;
+    private final Protocol protocol;
+    private final RecentParts ofRequests;
+    private final RecentParts ofReplies;
 
-    private static final RecordCodec<SessionRequest> REQUESTS = new RecordCodec<>(
-            SessionRequest.class,
-            false,
-            SessionOptions.class,
-            SessionRequest.Settings.class,
-            SessionRequest.Mode.class,
-            String.class);
-    private static final RecordCodec<Reply> REPLIES =
-            new RecordCodec<>(Reply.class, true, Payload.Columns.class, Reply.Effects.class, Reply.Standing.class);
-    private static final RecordCodec<Execution.Progress> REPORTS = new RecordCodec<>(Execution.Progress.class, false);
-
-    /** A driver gets a session only from a server that has the same messages. */
-    public static final String PROTOCOL = "partita-session/" + REVISION + "-"
-            + UUID.nameUUIDFromBytes(
-                    (REQUESTS.shape() + REPLIES.shape() + REPORTS.shape()).getBytes(StandardCharsets.UTF_8));
-
-    private final RecentParts ofRequests = REQUESTS.recentParts(2 << 10);
-    private final RecentParts ofReplies = REPLIES.recentParts(8 << 10);
+    public Messages(Protocol protocol) {
+        this.protocol = protocol;
+        this.ofRequests = protocol.requests.recentParts(2 << 10);
+        this.ofReplies = protocol.replies.recentParts(8 << 10);
+    }
 
     public static SessionFrame signal(byte type) {
         return new SessionFrame(type, new byte[0]);
@@ -66,10 +52,10 @@ public final class Messages {
     /**
      * The frame of a request.
      *
-     * @throws QueryException LIMIT_EXCEEDED if no server takes it
+     * @throws QueryException LIMIT_EXCEEDED if no server takes it, and NOT_SUPPORTED if it needs a later revision
      */
     public SessionFrame of(SessionRequest request) {
-        byte[] body = REQUESTS.write(request, ofRequests);
+        byte[] body = protocol.requests.write(request, ofRequests);
         if (body.length > SessionFrame.MAX_REQUEST_BYTES) {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
@@ -81,11 +67,12 @@ public final class Messages {
     }
 
     public SessionFrame of(Reply reply) {
-        return new SessionFrame(REPLY, REPLIES.write(reply, ofReplies));
+        return new SessionFrame(REPLY, protocol.replies.write(reply, ofReplies));
     }
 
-    public static SessionFrame of(Execution.Progress progress) {
-        return new SessionFrame(PROGRESS, REPORTS.write(progress, REPORTS.recentParts(0)));
+    /** Any thread may report progress. */
+    public SessionFrame of(Execution.Progress progress) {
+        return new SessionFrame(PROGRESS, protocol.reports.write(progress, protocol.reports.recentParts(0)));
     }
 
     /**
@@ -94,11 +81,11 @@ public final class Messages {
      * @param elements gets the size of each collection before it is made, and throws if there is no room for it
      */
     public SessionRequest request(SessionFrame frame, IntConsumer elements) {
-        return REQUESTS.read(frame.body(), ofRequests, elements);
+        return protocol.requests.read(frame.body(), ofRequests, elements);
     }
 
     public Reply reply(SessionFrame frame) {
-        Reply reply = REPLIES.read(frame.body(), ofReplies, count -> {});
+        Reply reply = protocol.replies.read(frame.body(), ofReplies, count -> {});
         if (reply.payload() instanceof Payload.Failed) {
             // The server may not have read the request to its end.
             ofRequests.forget();
@@ -106,7 +93,7 @@ public final class Messages {
         return reply;
     }
 
-    public static Execution.Progress progress(SessionFrame frame) {
-        return REPORTS.read(frame.body(), REPORTS.recentParts(0), count -> {});
+    public Execution.Progress progress(SessionFrame frame) {
+        return protocol.reports.read(frame.body(), protocol.reports.recentParts(0), count -> {});
     }
 }

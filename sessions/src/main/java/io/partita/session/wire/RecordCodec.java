@@ -1,6 +1,8 @@
 package io.partita.session.wire;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -9,38 +11,49 @@ import java.lang.reflect.Type;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The bytes of a tree of records, derived from their declarations: the components in order, and a number for the case of an enum or a
- * sealed type. So a new option or a new fact about a column reaches the other side without code. The bytes name no class, and every
- * record is made by its constructor. Safe to share between threads.
+ * The bytes of a tree of records in one revision of a {@link Layout}: the components in order, and a number for the case
+ * of an enum or a sealed type. The bytes name no class, and every record is made by its constructor. Safe to share
+ * between threads.
  */
 final class RecordCodec<T> {
+    enum Kind {
+        /** A request is refused if the revision lacks a component that it sets, because the server would ignore that. */
+        REQUEST,
+        /** Only a reply may have components that are null. */
+        REPLY,
+        REPORT
+    }
+
     private record Part(BiConsumer<MessageWriter, Object> writer, Function<MessageReader, Object> reader) {}
 
+    private final Layout layout;
+    private final int revision;
     private final Class<T> root;
-    private final boolean takesNulls;
+    private final Kind kind;
     private final Map<Type, Part> parts = new HashMap<>();
-    private final StringBuilder shape = new StringBuilder(MessageWriter.TYPES.toString());
     private final Part whole;
     private int recurringTypes;
 
-    /**
-     * @param takesNulls whether a component of a record may be null
-     * @param recurring the immutable types whose values are sent only if they are not among the {@link RecentParts}
-     */
-    RecordCodec(Class<T> root, boolean takesNulls, Class<?>... recurring) {
+    /** @param recurring the immutable types whose values are sent only if they are not among the {@link RecentParts} */
+    RecordCodec(Layout layout, int revision, Class<T> root, Kind kind, Class<?>... recurring) {
+        this.layout = layout;
+        this.revision = revision;
         this.root = root;
-        this.takesNulls = takesNulls;
+        this.kind = kind;
         leaf(boolean.class, MessageWriter::flag, in -> in.bytes.readFlag());
         leaf(int.class, (out, number) -> out.bytes.writeSigned(number), in -> in.bytes.readSignedInt());
         parts.put(Integer.class, parts.get(int.class));
@@ -61,11 +74,6 @@ final class RecordCodec<T> {
             parts.put(type, recurring(part(type), recurringTypes++));
         }
         this.whole = part(root);
-    }
-
-    /** A text that differs if the bytes of two builds mean different things. */
-    String shape() {
-        return shape.toString();
     }
 
     RecentParts recentParts(int maxMessageBytes) {
@@ -103,7 +111,6 @@ final class RecordCodec<T> {
     }
 
     private Part part(Type type) {
-        shape.append(type.getTypeName()).append(' ');
         if (!parts.containsKey(type)) {
             // A type that contains itself finds this entry, which leads to the finished one.
             parts.put(
@@ -128,15 +135,9 @@ final class RecordCodec<T> {
         } else if (type instanceof ParameterizedType map && map.getRawType() == Map.class) {
             return ofMap(part(map.getActualTypeArguments()[0]), part(map.getActualTypeArguments()[1]));
         } else if (type instanceof Class<?> plain && plain.isEnum()) {
-            List<?> constants = List.of(plain.getEnumConstants());
-            shape.append(constants);
-            return new Part(
-                    (out, value) -> out.bytes.writeVariable(constants.indexOf(value)),
-                    in -> constants.get(in.choice(constants.size())));
+            return ofEnum(plain);
         } else if (type instanceof Class<?> plain && plain.isSealed()) {
-            return ofCases(Stream.of(plain.getPermittedSubclasses())
-                    .sorted(Comparator.comparing(Class::getName))
-                    .toList());
+            return ofCases(plain);
         } else if (type instanceof Class<?> plain && plain.isRecord()) {
             return ofRecord(plain);
         }
@@ -177,13 +178,42 @@ final class RecordCodec<T> {
                 in -> in.map(() -> keys.reader.apply(in), () -> values.reader.apply(in)));
     }
 
-    private Part ofCases(List<Class<?>> types) {
+    private Part ofEnum(Class<?> type) {
+        Map<String, ?> declared = byName(type.getEnumConstants(), constant -> ((Enum<?>) constant).name());
+        List<Object> constants = new ArrayList<>();
+        Map<Object, Integer> numbers = new HashMap<>();
+        for (Layout.Member member : layout.members(type, declared.keySet())) {
+            Object constant = declared.get(member.name());
+            if (has(member)) {
+                numbers.put(constant, constants.size());
+                constants.add(constant);
+            } else {
+                numbers.put(constant, numbers.get(member.substitute()));
+            }
+        }
+        return new Part(
+                (out, value) -> {
+                    Integer number = numbers.get(value);
+                    if (number == null) {
+                        throw tooNew(value);
+                    }
+                    out.bytes.writeVariable(number);
+                },
+                in -> constants.get(in.choice(constants.size())));
+    }
+
+    private Part ofCases(Class<?> type) {
+        Map<String, Class<?>> declared = byName(type.getPermittedSubclasses(), Class::getSimpleName);
+        List<Class<?>> types = layout.members(type, declared.keySet()).stream()
+                .filter(this::has)
+                .<Class<?>>map(member -> declared.get(member.name()))
+                .toList();
         List<Part> cases = types.stream().map(this::part).toList();
         return new Part(
                 (out, value) -> {
-                    int choice = 0;
-                    while (!types.get(choice).isInstance(value)) {
-                        choice++;
+                    int choice = types.indexOf(value.getClass());
+                    if (choice < 0) {
+                        throw tooNew(value.getClass().getSimpleName());
                     }
                     out.bytes.writeVariable(choice);
                     cases.get(choice).writer.accept(out, value);
@@ -193,8 +223,13 @@ final class RecordCodec<T> {
 
     private Part ofRecord(Class<?> type) {
         RecordComponent[] declared = type.getRecordComponents();
-        Part[] components = Stream.of(declared).map(this::ofComponent).toArray(Part[]::new);
-        shape.append(';');
+        List<String> names = Stream.of(declared).map(RecordComponent::getName).toList();
+        List<Layout.Member> members = layout.members(type, Set.copyOf(names));
+        int[] positions = members.stream()
+                .mapToInt(member -> names.indexOf(member.name()))
+                .toArray();
+        Part[] components = new Part[positions.length];
+        Arrays.setAll(components, i -> ofComponent(declared[positions[i]], members.get(i)));
         Constructor<?> constructor = reflect(() -> type.getConstructor(
                 Stream.of(declared).map(RecordComponent::getType).toArray(Class<?>[]::new)));
         // This spares each call the check of access.
@@ -208,19 +243,21 @@ final class RecordCodec<T> {
                 in -> {
                     Object[] arguments = new Object[components.length];
                     for (int i = 0; i < arguments.length; i++) {
-                        arguments[i] = components[i].reader.apply(in);
+                        arguments[positions[i]] = components[i].reader.apply(in);
                     }
                     return reflect(() -> constructor.newInstance(arguments));
                 });
     }
 
     /** Its writer takes the record, and its reader gives the component. */
-    private Part ofComponent(RecordComponent component) {
-        shape.append(component.getName()).append(':');
-        Part part = part(component.getGenericType());
+    private Part ofComponent(RecordComponent component, Layout.Member member) {
         Method accessor = component.getAccessor();
         accessor.setAccessible(true);
-        boolean isOptional = takesNulls && !component.getType().isPrimitive();
+        if (!has(member)) {
+            return implied(accessor, member);
+        }
+        Part part = part(component.getGenericType());
+        boolean isOptional = kind == Kind.REPLY && !component.getType().isPrimitive();
         return new Part(
                 (out, owner) -> {
                     Object value = reflect(() -> accessor.invoke(owner));
@@ -232,6 +269,33 @@ final class RecordCodec<T> {
                     }
                 },
                 in -> !isOptional || in.bytes.readFlag() ? part.reader.apply(in) : null);
+    }
+
+    /** A component of a later revision has no bytes. */
+    private Part implied(Method accessor, Layout.Member member) {
+        return new Part(
+                (out, owner) -> {
+                    if (kind == Kind.REQUEST
+                            && !Objects.equals(reflect(() -> accessor.invoke(owner)), member.substitute())) {
+                        throw tooNew(member.name());
+                    }
+                },
+                in -> member.substitute());
+    }
+
+    private boolean has(Layout.Member member) {
+        return member.since() <= revision;
+    }
+
+    private QueryException tooNew(Object member) {
+        return new QueryException(
+                QueryErrorCode.NOT_SUPPORTED,
+                "the " + (kind == Kind.REQUEST ? "server" : "driver") + " is of an older release, whose sessions lack "
+                        + member + "; upgrade it, or connect with execution=driver");
+    }
+
+    private static <M> Map<String, M> byName(M[] members, Function<M, String> name) {
+        return Stream.of(members).collect(Collectors.toMap(name, member -> member));
     }
 
     private interface Reflection<R> {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class MessagesTest {
-    private static final List<@Nullable AttributeValue> VALUES = Arrays.asList(
+    static final List<@Nullable AttributeValue> VALUES = Arrays.asList(
             null,
             AttributeValue.nullValue(),
             AttributeValue.of(true),
@@ -39,7 +39,7 @@ class MessagesTest {
             AttributeValue.NumberSetValue.of(List.of(BigDecimal.ONE)),
             AttributeValue.BinarySetValue.of(List.of(new AttributeValue.BinaryValue(new byte[1]))),
             AttributeValue.of(Map.of("list", new AttributeValue.ListValue(List.of(AttributeValue.of(1))))));
-    private static final Reply REPLY = new Reply(
+    static final Reply REPLY = new Reply(
             new Payload.Rows(
                     new Payload.Columns(List.of(new ColumnDescription("a", SqlType.ANY, "t", null))),
                     List.of(VALUES),
@@ -52,9 +52,13 @@ class MessagesTest {
                     5),
             new Reply.Standing(Reply.Held.WORK, 1, false));
 
-    private static SessionRequest execute(List<@Nullable AttributeValue> values) {
+    static SessionRequest execute(List<@Nullable AttributeValue> values) {
         return new SessionRequest.Execute(
-                new PreparedQuery.Source("SELECT ?", SessionOptions.DEFAULT, List.of("k"), Map.of(0, SqlType.DATE)),
+                new PreparedQuery.Source(
+                        "SELECT ?",
+                        SessionOptions.DEFAULT.withMaxIntermediateBytes(256 << 20),
+                        List.of("k"),
+                        Map.of(0, SqlType.DATE)),
                 List.of(values),
                 false,
                 new SessionRequest.Settings(
@@ -68,19 +72,20 @@ class MessagesTest {
     }
 
     private static SessionRequest read(SessionFrame frame) {
-        return new Messages().request(frame, count -> {});
+        return new Messages(Protocol.newest()).request(frame, count -> {});
     }
 
     @Test
     void messagesKeepEveryKindOfValue() {
-        assertThat(read(new Messages().of(execute(VALUES)))).isEqualTo(execute(VALUES));
-        assertThat(new Messages().reply(new Messages().of(REPLY))).isEqualTo(REPLY);
+        assertThat(read(new Messages(Protocol.newest()).of(execute(VALUES)))).isEqualTo(execute(VALUES));
+        assertThat(new Messages(Protocol.newest()).reply(new Messages(Protocol.newest()).of(REPLY)))
+                .isEqualTo(REPLY);
     }
 
     @Test
     void textOptionsAndColumnsAreSentOnce() {
-        Messages client = new Messages();
-        Messages server = new Messages();
+        Messages client = new Messages(Protocol.newest());
+        Messages server = new Messages(Protocol.newest());
         SessionRequest request = execute(List.of(AttributeValue.of(7)));
         for (int i = 0; i < 3; i++) {
             SessionFrame asked = client.of(request);
@@ -89,15 +94,15 @@ class MessagesTest {
             assertThat(client.reply(server.of(REPLY))).isEqualTo(REPLY);
         }
         assertThat(server.of(REPLY).body())
-                .hasSizeLessThan(new Messages().of(REPLY).body().length);
+                .hasSizeLessThan(new Messages(Protocol.newest()).of(REPLY).body().length);
         assertThatThrownBy(() -> read(client.of(request))).hasMessageContaining("never sent");
     }
 
     @Test
     void bothEndsAgreeWhicheverPartsTheyKeep() {
         Random random = new Random(Seeds.orElse(1));
-        Messages client = new Messages();
-        Messages server = new Messages();
+        Messages client = new Messages(Protocol.newest());
+        Messages server = new Messages(Protocol.newest());
         for (int i = 0; i < 5_000; i++) {
             SessionRequest request = new SessionRequest.Explain(
                     new PreparedQuery.Source(
@@ -116,9 +121,12 @@ class MessagesTest {
     @Test
     void damagedMessagesAreReadOrRefusedAsDamaged() {
         Random random = new Random(Seeds.orElse(1));
-        fuzz(random, new Messages().of(execute(VALUES)), MessagesTest::read);
-        fuzz(random, new Messages().of(new SessionRequest.Commit("token", SessionOptions.DEFAULT)), MessagesTest::read);
-        fuzz(random, new Messages().of(REPLY), frame -> new Messages().reply(frame));
+        fuzz(random, new Messages(Protocol.newest()).of(execute(VALUES)), MessagesTest::read);
+        fuzz(
+                random,
+                new Messages(Protocol.newest()).of(new SessionRequest.Commit("token", SessionOptions.DEFAULT)),
+                MessagesTest::read);
+        fuzz(random, new Messages(Protocol.newest()).of(REPLY), frame -> new Messages(Protocol.newest()).reply(frame));
     }
 
     private static void fuzz(Random random, SessionFrame valid, Consumer<SessionFrame> reader) {
@@ -146,7 +154,7 @@ class MessagesTest {
         }
         assertThatThrownBy(() -> new MessageReader(lists, new RecentParts(0, 0), count -> {}).value())
                 .hasMessageContaining("too deeply");
-        assertThatThrownBy(() -> new Messages()
+        assertThatThrownBy(() -> new Messages(Protocol.newest())
                         .of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
                 .hasMessageContaining("send less");
     }

@@ -58,12 +58,12 @@ public interface SessionService extends AutoCloseable {
         void disconnected();
     }
 
-    /** The value of the header Upgrade. */
-    String protocol();
+    /** Whether a value of the header Upgrade names a protocol of this service. */
+    boolean speaks(String protocol);
 
-    /** A new session, or null if there is no room for it. It does not block. */
+    /** A new session of a protocol that it {@link #speaks}, or null if there is no room for it. It does not block. */
     @Nullable
-    Listener open(User user, String tablePrefix, Client client);
+    Listener open(String protocol, User user, String tablePrefix, Client client);
 
     /** Waits a short time for running statements, after the connections were closed. */
     @Override

@@ -17,6 +17,7 @@ import io.partita.engine.server.signature.AccessKey;
 import io.partita.engine.server.table.TableStates;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.Function;
@@ -69,7 +70,7 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
         return protocol != null
                 && Handshake.TARGET.equals(call.header("X-Amz-Target"))
                 && call.header("Origin") == null
-                && protocol.equals(service.protocol());
+                && service.speaks(protocol);
     }
 
     @Override
@@ -84,7 +85,11 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
             return null;
         }
         try {
-            return service.open(new AdmittedUser(endpoints.authentication().admit(call), call.peer()), prefix, client);
+            return service.open(
+                    Objects.requireNonNull(call.header("Upgrade")),
+                    new AdmittedUser(endpoints.authentication().admit(call), call.peer()),
+                    prefix,
+                    client);
         } catch (ServiceException refused) {
             // The client's next ordinary request gets the reason.
             return null;

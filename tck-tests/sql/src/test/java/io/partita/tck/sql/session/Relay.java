@@ -2,6 +2,7 @@ package io.partita.tck.sql.session;
 
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.session.wire.Messages;
+import io.partita.session.wire.Protocol;
 import io.partita.session.wire.SessionRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -87,7 +88,7 @@ final class Relay implements AutoCloseable {
     }
 
     private void forward(Socket client, Socket server) throws IOException, InterruptedException {
-        Messages messages = new Messages();
+        Messages messages = new Messages(Protocol.newest());
         byte[] buffer = new byte[1 << 16];
         for (int length; (length = client.getInputStream().read(buffer)) > 0; ) {
             if (frozen.contains(client)) {

@@ -31,6 +31,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.wire.Messages;
+import io.partita.session.wire.Protocol;
 import io.partita.session.wire.SessionRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -267,8 +268,9 @@ class SessionPoliciesTest {
     @Test
     void theServerRefusesWithoutTheHelpOfTheDriver() throws Exception {
         try (ItemStore remote = remote(anna.secret());
-                SessionLink link = ((SessionDialler) remote).dial(Messages.PROTOCOL, "")) {
-            Messages messages = new Messages();
+                SessionLink link =
+                        ((SessionDialler) remote).dial(Protocol.newest().name(), "")) {
+            Messages messages = new Messages(Protocol.newest());
             for (String text : REFUSED) {
                 link.send(messages.of(new SessionRequest.Execute(
                         new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of()),
@@ -290,7 +292,8 @@ class SessionPoliciesTest {
             assertThat(Messages.reason(link.receive(0))).contains("has the length");
         }
         try (ItemStore stranger = remote("wrong")) {
-            assertThat(((SessionDialler) stranger).dial(Messages.PROTOCOL, "")).isNull();
+            assertThat(((SessionDialler) stranger).dial(Protocol.newest().name(), ""))
+                    .isNull();
         }
     }
 

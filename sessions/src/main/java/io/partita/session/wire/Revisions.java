@@ -1,0 +1,116 @@
+package io.partita.session.wire;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.request.Consumed;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.error.PostgresqlState;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.session.DrawnNumbers;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.ThrottleOptions;
+import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.WorkLimits;
+import io.partita.planner.model.type.CatalogForm;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.EnumType;
+import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.ValueOrigin;
+
+/**
+ * The messages of every revision of the protocol. A released revision never changes. A new component, constant or case
+ * belongs to the next revision: append a call of {@link Layout#adding} for it.
+ */
+final class Revisions {
+    /** The revision of release 0.4.0, which was the first with sessions. */
+    static final int FIRST = 2;
+
+    static final Layout LAYOUT = Layout.from(FIRST)
+            .with(SessionRequest.class, "Close Commit Discard Execute Explain Fetch Restore Save")
+            .with(SessionRequest.Close.class, "result")
+            .with(SessionRequest.Commit.class, "token options")
+            .with(SessionOptions.class, """
+                dialect scanPolicy scanLimitUnits scanPreviewItems scanSegments scanUnitsPerSecond maxReadUnits
+                consistentReads maxIntermediateBytes user unknownNames transactions hidesExpired throttling work
+                pushesDown isInUtc
+                """)
+            .with(SessionOptions.Dialect.class, "SQL PARTIQL POSTGRESQL")
+            .with(SessionOptions.ScanPolicy.class, "REJECT WARN ALLOW")
+            .with(SessionOptions.UnknownNames.class, "AUTO WARN ERROR")
+            .with(TransactionOptions.class, "hasAmazonLimits atomicStatements lockTimeout snapshotAge locksWrites")
+            .with(TransactionOptions.AtomicStatements.class, "AUTO TRUE ALWAYS FALSE")
+            .with(ThrottleOptions.class, "ofSingle ofMany")
+            .with(WorkLimits.class, "maxSpillBytes maxRecursionDepth isCostFixed")
+            .with(SessionRequest.Discard.class, "")
+            .with(SessionRequest.Execute.class, "source parameters isBatch settings mode definition")
+            .with(PreparedQuery.Source.class, "text options returned times")
+            .with(SqlType.class, """
+                STRING NUMBER INTEGER BIGINT DOUBLE BOOLEAN BINARY DATE TIME TIMESTAMP LOCAL_TIMESTAMP
+                TIMESTAMPTZ INTERVAL MAP JSON LIST STRING_SET NUMBER_SET BINARY_SET ANY
+                """)
+            .with(SessionRequest.Settings.class, "maxRows fetchSize timeZone drawn shown")
+            .with(DrawnNumbers.Values.class, "bySequence last")
+            .with(SessionRequest.Mode.class, "inTransaction isolation isReadOnly")
+            .with(Isolation.class, "READ_COMMITTED SERIALIZABLE")
+            .with(SessionRequest.Explain.class, "source parameters")
+            .with(SessionRequest.Fetch.class, "result")
+            .with(SessionRequest.Restore.class, "position")
+            .with(SessionRequest.Save.class, "mode position")
+            .with(Reply.class, "payload effects standing")
+            .with(Payload.class, "Committed Count Done Each Explained Failed Rows")
+            .with(Payload.Committed.class, "tables")
+            .with(Payload.Count.class, "items")
+            .with(Payload.Done.class, "")
+            .with(Payload.Each.class, "results")
+            .with(Payload.Explained.class, "plan")
+            .with(Payload.Failed.class, "failure")
+            .with(Failure.class, "code message position storeCode storeMessage state")
+            .with(QueryErrorCode.class, """
+                SYNTAX NOT_SUPPORTED_YET NOT_SUPPORTED UNKNOWN_TABLE UNKNOWN_INDEX UNKNOWN_COLUMN AMBIGUOUS_NAME
+                DUPLICATE_TABLE DUPLICATE_OBJECT GENERATED_COLUMN WRONG_OBJECT INVALID_DEFINITION
+                UNKNOWN_FUNCTION TYPE_MISMATCH INVALID_STATEMENT PARAMETER_MISMATCH MORE_THAN_ONE_ROW
+                INVALID_VALUE INVALID_TEXT INVALID_LABEL NUMBER_OUT_OF_RANGE DIVISION_BY_ZERO VALUE_TOO_LARGE
+                NULL_KEY DUPLICATE_KEY FOREIGN_KEY_VIOLATION CHECK_VIOLATION DEPENDENT_OBJECTS
+                SEQUENCE_EXHAUSTED NOTHING_DRAWN CONDITION_FAILED LIMIT_EXCEEDED SCAN_REFUSED BUDGET_EXCEEDED
+                MEMORY_EXCEEDED SPILL_EXCEEDED SPILL_FAILED RECURSION_TOO_DEEP TOO_COMPLEX TRANSACTION_TOO_LARGE
+                TRANSACTION_REFUSED TRANSACTION_CONFLICT DEADLOCK LOCK_NOT_AVAILABLE OUTCOME_UNKNOWN CANCELLED
+                TIMED_OUT SESSION_CLOSED STORE
+                """)
+            .with(Position.class, "line column offset length")
+            .with(ErrorCode.class, """
+                VALIDATION RESOURCE_NOT_FOUND RESOURCE_IN_USE CONDITIONAL_CHECK_FAILED DUPLICATE_ITEM
+                ITEM_COLLECTION_SIZE_LIMIT_EXCEEDED TRANSACTION_CONFLICT TRANSACTION_CANCELED
+                TRANSACTION_IN_PROGRESS TOKEN_MISMATCH LIMIT_EXCEEDED THROTTLED ACCESS_DENIED NOT_SUPPORTED
+                LOCKED FOREIGN_DATA STORAGE_FULL CORRUPTION UNAVAILABLE MOVED GUARDED SNAPSHOT_GONE TRIMMED
+                ITERATOR_EXPIRED BACKUP_NOT_FOUND BACKUP_IN_USE RECOVERY_OFF OUTSIDE_WINDOW UNKNOWN_OUTCOME
+                INTERNAL
+                """)
+            .with(PostgresqlState.class, """
+                INVALID_TEXT INVALID_TIME TIME_OUT_OF_RANGE INTERVAL_OUT_OF_RANGE NEGATIVE_LENGTH INVALID_ESCAPE
+                INVALID_PATTERN INVALID_LOGARITHM INVALID_POWER ARRAY_DIMENSIONS NO_SUCH_CAST NO_CONFLICT_TARGET
+                GENERATED_ALWAYS
+                """)
+            .with(Payload.Rows.class, "columns rows rest failure")
+            .with(Payload.Columns.class, "all")
+            .with(ColumnDescription.class, "label type table attribute isSampled members source isRequired origin form")
+            .with(ColumnDescription.Members.class, "table isKey")
+            .with(ColumnDescription.Source.class, "view name")
+            .with(ValueOrigin.class, "UNKNOWN JSON_MEMBER VECTOR_TEXT CHAR_CAST NUMBERS_AND_LITERALS")
+            .with(ValueForm.class, "type size enumType element catalog")
+            .with(EnumType.class, "name labels")
+            .with(CatalogForm.class, "REGCLASS REGTYPE REGPROC REGNAMESPACE VECTOR")
+            .with(Reply.Effects.class, "tally warnings drawn definition")
+            .with(Execution.Tally.class, "consumed requests itemsRead itemsReturned")
+            .with(Consumed.class, "readUnits writeUnits indexes saved")
+            .with(Consumed.IndexUnits.class, "index readUnits writeUnits")
+            .with(Consumed.Saved.class, "hits readUnits")
+            .with(Execution.Warning.class, "sqlState message")
+            .with(Reply.Standing.class, "held openResults isEmpty")
+            .with(Reply.Held.class, "NOTHING STATE WORK")
+            .with(Execution.Progress.class, "task rows total");
+
+    private Revisions() {}
+}
