@@ -1,4 +1,4 @@
-# Two tables on a Partita server. docs/terraform.md says how to run this.
+# Two tables on a Partita server. docs/clients/terraform.md says how to run this.
 
 terraform {
   required_providers {

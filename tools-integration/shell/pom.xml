@@ -101,7 +101,7 @@
         <directory>../../docs</directory>
         <targetPath>io/partita/shell/help/manual</targetPath>
         <includes>
-          <include>*.md</include>
+          <include>*/*.md</include>
         </includes>
       </resource>
     </resources>

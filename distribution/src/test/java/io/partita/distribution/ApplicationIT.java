@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Maven builds an application with its own versions of our libraries, and runs the tests of the manual against {@code partita-test}. */
 @DisabledOnOs(OS.WINDOWS)
 class ApplicationIT {
-    private static final String PAGE = "docs/testing.md";
+    private static final String PAGE = "docs/clients/testing.md";
     private static final Path APPLICATION = Path.of("src/test/application");
 
     @Test

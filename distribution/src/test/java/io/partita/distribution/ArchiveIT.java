@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class ArchiveIT {
     private static final String NAME = "partita-" + Checkout.VERSION;
-    private static final String PAGE = "docs/install.md";
+    private static final String PAGE = "docs/start/install.md";
 
     @TempDir
     private static Path temporary;

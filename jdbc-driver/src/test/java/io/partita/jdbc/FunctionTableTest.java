@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** The functions of the library, of their page and of the metadata are the same. */
 class FunctionTableTest {
-    private static final Path PAGE = Path.of("../docs/functions.md");
+    private static final Path PAGE = Path.of("../docs/sql/functions.md");
     private static final String BEGIN = "| function | what it gives | also called |";
 
     /** If it fails, its message has the table to paste. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of the driver has each property with its default. */
 class PropertyTableTest {
-    private static final Path PAGE = Path.of("../docs/jdbc.md");
+    private static final Path PAGE = Path.of("../docs/clients/jdbc.md");
 
     @Test
     void listsEveryPropertyWithItsDefault() throws Exception {

@@ -11,9 +11,9 @@ final class PatternsPage {
     private PatternsPage() {}
 
     static void assertShows(CostSheet sheet) throws IOException {
-        String page = Files.readString(Path.of("../docs/patterns.md")).replace("\r", "");
+        String page = Files.readString(Path.of("../docs/start/patterns.md")).replace("\r", "");
         assertThat(page.contains(sheet.toString()))
-                .as("docs/patterns.md has the table%n%s", sheet)
+                .as("docs/start/patterns.md has the table%n%s", sheet)
                 .isTrue();
     }
 }

@@ -50,7 +50,7 @@ class ModuleMapTest {
 
     private static Stream<String> drawn() throws IOException {
         return Pattern.compile("(?m)^ +(\\S+ -[.]?-> )(.*)$")
-                .matcher(Files.readString(Repository.root().resolve("docs/architecture.md")))
+                .matcher(Files.readString(Repository.root().resolve("docs/internals/architecture.md")))
                 .results()
                 .flatMap(line -> Stream.of(line.group(2).split(" & ")).map(line.group(1)::concat));
     }

@@ -10,7 +10,7 @@ public final class Repository {
     /** The folder of the repository, wherever the test is started. */
     public static Path root() {
         Path folder = Path.of("").toAbsolutePath();
-        while (!Files.exists(folder.resolve("docs/architecture.md"))) {
+        while (!Files.exists(folder.resolve("docs/internals/architecture.md"))) {
             folder = folder.getParent();
             if (folder == null) {
                 throw new IllegalStateException("not inside the repository");

@@ -1,5 +1,5 @@
 /**
- * The rules of {@code docs/architecture.md}, checked against the compiled classes and the source files.
+ * The rules of {@code docs/internals/architecture.md}, checked against the compiled classes and the source files.
  *
  * <p>Start at {@link io.partita.tck.architecture.HouseRules}.
  */

@@ -24,7 +24,7 @@ class FormatsTest {
     private static final Pattern ROW =
             Pattern.compile("\\| ([^|\\n]+) \\| ([0-9]+) \\| `(\\w+)` \\| `?([\\w.]+)`? \\|");
 
-    private static final String PAGE = "docs/development.md";
+    private static final String PAGE = "docs/internals/development.md";
 
     /** A row of the page. */
     private record Format(String name, String version, String writer, String archive) {}
@@ -38,7 +38,7 @@ class FormatsTest {
 
     @Test
     void theManualHasTheSameVersionsInTheSameOrder() throws IOException {
-        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/compatibility.md")).stream()
+        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/operations/compatibility.md")).stream()
                 .filter(line -> line.matches("\\| [^|]+ \\| [0-9]+ \\| [0-9.]+ \\|"))
                 .toList();
         assertThat(rows)

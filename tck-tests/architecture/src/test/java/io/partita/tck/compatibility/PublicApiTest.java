@@ -32,7 +32,7 @@ class PublicApiTest {
         byte[] present = present();
         assertThatCode(() -> compare(present)).as("""
             Programs that use these no longer compile or run. Keep the old method, constructor or constant beside the new \
-            one: a record with another component keeps a constructor without it. docs/compatibility.md says what is \
+            one: a record with another component keeps a constructor without it. docs/operations/compatibility.md says what is \
             public.\
             """).doesNotThrowAnyException();
         if (Released.RECORD) {

@@ -41,7 +41,7 @@ final class Released {
         gone.removeAll(present);
         assertThat(gone).as("""
             Released, and gone now. Programs and scripts use these names: keep each working, if need be as another \
-            name of what takes its place. The list is %s; docs/compatibility.md says what a release keeps.\
+            name of what takes its place. The list is %s; docs/operations/compatibility.md says what a release keeps.\
             """, name).isEmpty();
     }
 

@@ -26,6 +26,9 @@ class CitedNamesTest {
 
     private static final Pattern DECLARED = Pattern.compile("\\b(?:class|interface|record|enum) ([A-Z]\\w*)");
 
+    /** These pages cite other programs and the members of requests, which the sources do not declare. */
+    private static final Set<String> OTHER_PAGES = Set.of("development.md", "extensions.md");
+
     @Test
     void everyNameExists() throws IOException {
         List<Path> sources = files(ROOT, ".java").stream()
@@ -65,8 +68,8 @@ class CitedNamesTest {
     }
 
     private static List<Path> pages() throws IOException {
-        return files(ROOT.resolve("docs"), ".md").stream()
-                .filter(page -> ROOT.relativize(page).toString().startsWith("docs/architecture"))
+        return files(ROOT.resolve("docs/internals"), ".md").stream()
+                .filter(page -> !OTHER_PAGES.contains(page.getFileName().toString()))
                 .toList();
     }
 

@@ -73,7 +73,7 @@ class ErrorsPageTest {
     /** The first cells of the tables between this heading and the next one of its kind. */
     private static Set<String> rows(String heading) throws IOException {
         Set<String> rows = new TreeSet<>();
-        Page.at("docs/errors.md").lines().stream()
+        Page.at("docs/sql/errors.md").lines().stream()
                 .dropWhile(line -> !line.equals(heading))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("## "))

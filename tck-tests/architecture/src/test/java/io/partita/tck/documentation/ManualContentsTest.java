@@ -38,7 +38,7 @@ class ManualContentsTest {
     @Test
     void theTutorialNamesTheVersionsOfTheBuild() throws IOException {
         String build = String.join("\n", Page.at("pom.xml").lines());
-        String tutorial = String.join("\n", Page.at("docs/tutorial.md").lines());
+        String tutorial = String.join("\n", Page.at("docs/start/tutorial.md").lines());
 
         assertThat(VERSION.matcher(tutorial).results().map(version -> version.group(1)))
                 .isNotEmpty()

@@ -24,7 +24,7 @@ class ReferenceTablesTest {
 
     @Test
     void server() throws IOException {
-        assertThat(documented("docs/server.md")).isEqualTo(options(command("server")));
+        assertThat(documented("docs/operations/server.md")).isEqualTo(options(command("server")));
     }
 
     /** The page of the cluster leaves out what a node has in common with a server. */
@@ -34,12 +34,12 @@ class ReferenceTablesTest {
         Map<String, String> expected = options(command("node"));
         cluster.subcommands().values().forEach(nested -> expected.putAll(options(nested.getCommandSpec())));
         expected.keySet().removeAll(options(command("server")).keySet());
-        assertThat(documented("docs/cluster.md")).isEqualTo(expected);
+        assertThat(documented("docs/operations/cluster.md")).isEqualTo(expected);
     }
 
     @Test
     void metrics() throws IOException {
-        String pages = page("docs/server.md") + page("docs/cluster.md");
+        String pages = page("docs/operations/server.md") + page("docs/operations/cluster.md");
         List<String> names = page("tck-tests/architecture/src/test/resources/released/metrics.txt")
                 .lines()
                 .map(line -> line.substring(0, line.indexOf(' ')))
@@ -82,6 +82,6 @@ class ReferenceTablesTest {
         Map<String, String> expected = options(command("cache"));
         expected.keySet().removeAll(options(command("server")).keySet());
         expected.keySet().removeIf(option -> option.startsWith("--cluster-"));
-        assertThat(documented("docs/cache.md")).isEqualTo(expected);
+        assertThat(documented("docs/operations/cache.md")).isEqualTo(expected);
     }
 }

@@ -46,7 +46,7 @@ class ShellExamplesTest {
     @Test
     @Tag("clients")
     void runWithTheClientsOfOtherLanguages() throws Exception {
-        follow(Page.at("docs/sdk.md"), Set.of("aws ", "python3 ", "npm ", "node "));
+        follow(Page.at("docs/clients/sdk.md"), Set.of("aws ", "python3 ", "npm ", "node "));
     }
 
     private void follow(Page page, Set<String> tools) throws Exception {

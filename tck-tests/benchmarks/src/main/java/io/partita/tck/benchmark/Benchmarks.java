@@ -15,7 +15,7 @@ public final class Benchmarks {
     private Benchmarks() {}
 
     /**
-     * The command line, as {@code docs/performance.md} describes it.
+     * The command line, as {@code docs/operations/performance.md} describes it.
      *
      * @throws Exception whatever a database throws; a benchmark that fails prints no numbers
      */

@@ -69,7 +69,7 @@ class SetupPicturesTest {
     }
 
     private static void check(String name, String drawing) throws IOException {
-        Path file = DriverDefinition.ROOT.resolve("docs/tools/pictures/" + name + ".svg");
+        Path file = DriverDefinition.ROOT.resolve("docs/clients/pictures/" + name + ".svg");
         if (Boolean.getBoolean("pictures.record")) {
             Files.writeString(file, drawing);
         }

@@ -7,6 +7,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,12 +21,15 @@ public final class SyntaxHelp {
 
     private final List<SyntaxTopic> topics = new ArrayList<>();
 
+    /** Reads the pages in the folders of a manual, in the order of their file names. */
     SyntaxHelp(Path manual) throws IOException {
-        try (Stream<Path> files = Files.list(manual)) {
-            for (Path page : files.filter(file -> file.toString().endsWith(".md"))
-                    .sorted()
+        try (Stream<Path> files = Files.walk(manual)) {
+            for (Path page : files.map(manual::relativize)
+                    .filter(file -> file.getNameCount() == 2 && file.toString().endsWith(".md"))
+                    .sorted(Comparator.comparing(Path::getFileName))
                     .toList()) {
-                topics.addAll(SyntaxTopic.in(page.getFileName().toString(), Files.readString(page)));
+                String name = page.getName(0) + "/" + page.getName(1);
+                topics.addAll(SyntaxTopic.in(name, Files.readString(manual.resolve(page))));
             }
         }
     }

@@ -52,6 +52,12 @@ class SyntaxHelpTest {
     }
 
     @Test
+    void namesThePageWithItsFolder() {
+        assertThat(help.about("MERGE").orElse("")).contains("See docs/sql/writes.md, ");
+        assertThat(help.about("RESTORE").orElse("")).contains("See docs/operations/backups.md, ");
+    }
+
+    @Test
     void listsTheStatements() {
         assertThat(help.about("SELEC")).isEmpty();
         assertThat(help.statements()).contains("SELECT", "CREATE");

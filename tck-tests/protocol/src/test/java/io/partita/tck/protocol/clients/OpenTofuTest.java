@@ -43,7 +43,7 @@ class OpenTofuTest {
 
     private static Path home() {
         return Path.of(Objects.requireNonNull(
-                System.getProperty("tofu.home"), "set -Dtofu.home, as docs/development.md says"));
+                System.getProperty("tofu.home"), "set -Dtofu.home, as docs/internals/development.md says"));
     }
 
     private String tofu(SignedServer server, String... arguments) throws IOException, InterruptedException {

@@ -24,7 +24,7 @@ enum DialectDifference {
     /** Whether JSON of the wrong kind is reached, where the result does not need it. */
     UNNEEDED_OPERAND(Limit.UNDEFINED);
 
-    /** The limits, by their rows in {@code docs/postgresql.md}. */
+    /** The limits, by their rows in {@code docs/sql/postgresql.md}. */
     enum Limit {
         ITEMS("DynamoDB's limits on items"),
         KEYS("DynamoDB's limits on keys"),

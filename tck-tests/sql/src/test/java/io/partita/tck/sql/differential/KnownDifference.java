@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where the dialect sql differs on purpose: the rows of the table "Differences from PostgreSQL" in {@code docs/sql.md},
+ * Where the dialect sql differs on purpose: the rows of the table "Differences from PostgreSQL" in {@code docs/sql/sql.md},
  * by their first cells. Where nothing is said, the generator keeps away from it. The dialect postgresql has {@link DialectDifference}.
  */
 enum KnownDifference {

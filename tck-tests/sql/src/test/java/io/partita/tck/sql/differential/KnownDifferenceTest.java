@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KnownDifferenceTest {
-    private static final Path PAGE = Path.of("../../docs/sql.md");
+    private static final Path PAGE = Path.of("../../docs/sql/sql.md");
     private static final String SECTION = "## Differences from PostgreSQL";
 
     @Test

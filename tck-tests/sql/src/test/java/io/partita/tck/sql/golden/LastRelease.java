@@ -43,7 +43,7 @@ final class LastRelease {
     }
 
     private static String commit() throws IOException {
-        return RELEASE.matcher(Files.readString(ROOT.resolve("docs/compatibility.md")))
+        return RELEASE.matcher(Files.readString(ROOT.resolve("docs/operations/compatibility.md")))
                 .results()
                 .reduce((earlier, later) -> later)
                 .orElseThrow()
