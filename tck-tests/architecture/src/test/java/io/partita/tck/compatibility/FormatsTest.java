@@ -20,11 +20,11 @@ class FormatsTest {
     private static final Pattern VERSION =
             Pattern.compile("(?:VERSION|TABLE_FORMAT) = ([0-9]+);|\"[^\"\\n]*\\bversion ([0-9]+)");
 
-    /** What it is, the version, the class that writes it, and the archive that has it or {@code messages}. */
+    /** The name, the version, its first release, the class that writes it, and its archive or {@code messages}. */
     private static final Pattern ROW =
-            Pattern.compile("\\| ([^|\\n]+) \\| ([0-9]+) \\| `(\\w+)` \\| `?([\\w.]+)`? \\|");
+            Pattern.compile("\\| ([^|\\n]+) \\| ([0-9]+) \\| [0-9.]+ \\| `(\\w+)` \\| `?([\\w.]+)`? \\|");
 
-    private static final String PAGE = "docs/internals/development.md";
+    private static final String PAGE = "docs/operations/compatibility.md";
 
     /** A row of the page. */
     private record Format(String name, String version, String writer, String archive) {}
@@ -37,16 +37,13 @@ class FormatsTest {
     }
 
     @Test
-    void theManualHasTheSameVersionsInTheSameOrder() throws IOException {
-        List<String> rows = Files.readAllLines(Repository.root().resolve("docs/operations/compatibility.md")).stream()
-                .filter(line -> line.matches("\\| [^|]+ \\| [0-9]+ \\| [0-9.]+ \\|"))
+    void everyRowHasAllItsCells() throws IOException {
+        List<String> rows = Files.readAllLines(Repository.root().resolve(PAGE)).stream()
+                .dropWhile(line -> !line.startsWith("| format | version |"))
+                .takeWhile(line -> line.startsWith("|"))
+                .skip(2)
                 .toList();
-        assertThat(rows)
-                .zipSatisfy(
-                        formats(),
-                        (row, format) -> assertThat(row)
-                                .startsWith("| " + format.name())
-                                .contains(" | " + format.version() + " | "));
+        assertThat(rows).hasSameSizeAs(formats()).allMatch(ROW.asMatchPredicate());
     }
 
     @Test
