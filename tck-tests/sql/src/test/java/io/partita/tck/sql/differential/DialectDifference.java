@@ -8,29 +8,31 @@ import java.util.stream.IntStream;
 /** Every way in which an answer of the dialect postgresql may differ from PostgreSQL's, with the limit of the dialect that covers it. */
 enum DialectDifference {
     /** A number has no trailing zeros of its own. Only a declared scale restores them. */
-    TRAILING_ZEROS(Limit.ITEMS),
+    TRAILING_ZEROS(Limit.ZEROS),
     /** Those zeros also set the scale of a later quotient, so its digits after the 15th may differ. */
-    SCALE_OF_OPERANDS(Limit.ITEMS),
+    SCALE_OF_OPERANDS(Limit.ZEROS),
     /** A number has 38 digits, and lies between 1E-130 and 1E+126. */
-    SIZE_OF_NUMBERS(Limit.ITEMS),
+    SIZE_OF_NUMBERS(Limit.NUMBERS),
     EMPTY_KEYS(Limit.KEYS),
     NOT_FINITE(Limit.NAN_AND_INFINITIES),
     /** The type JSON does not keep its text. */
     JSON_TEXT(Limit.JSON_AS_WRITTEN),
     /** The last bit of a double depends on the C library, and that of a sum on the order of the rows. */
-    LAST_BITS(Limit.UNDEFINED),
+    LAST_BITS(Limit.FLOATS),
     /** Which of two wrong values fails first. */
-    FIRST_ERROR(Limit.UNDEFINED),
+    FIRST_ERROR(Limit.EVALUATION),
     /** Whether JSON of the wrong kind is reached, where the result does not need it. */
-    UNNEEDED_OPERAND(Limit.UNDEFINED);
+    UNNEEDED_OPERAND(Limit.EVALUATION);
 
-    /** The limits, by their rows in {@code docs/sql/postgresql.md}. */
+    /** The limits, by their rows in {@code docs/sql/differences.md}. */
     enum Limit {
-        ITEMS("DynamoDB's limits on items"),
-        KEYS("DynamoDB's limits on keys"),
+        ZEROS("Trailing zeros"),
+        NUMBERS("The range of numbers"),
+        KEYS("An empty text as a key"),
         NAN_AND_INFINITIES("`NaN` and infinities"),
-        JSON_AS_WRITTEN("numbers and the order of names within JSON"),
-        UNDEFINED("what PostgreSQL leaves undefined");
+        JSON_AS_WRITTEN("The text of JSON"),
+        FLOATS("The last bit of a floating-point function or sum"),
+        EVALUATION("Which operands are evaluated, and which fails first");
 
         final String title;
 

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where the dialect sql differs on purpose: the rows of the table "Differences from PostgreSQL" in {@code docs/sql/sql.md},
- * by their first cells. Where nothing is said, the generator keeps away from it. The dialect postgresql has {@link DialectDifference}.
+ * Where the dialect sql differs on purpose: rows of the table in {@code docs/sql/differences.md}, by their first cells.
+ * Where nothing is said, the generator keeps away from it. The dialect postgresql has {@link DialectDifference}.
  */
 enum KnownDifference {
     /** Divisors are decimals. */
@@ -40,7 +40,7 @@ enum KnownDifference {
     OVERFLOW("Overflow"),
     FLOATS("`DOUBLE PRECISION` and `REAL`"),
     CURVES("`EXP`, `LN`, `LOG` and fractional powers"),
-    MONEY("`MONEY`, `OID` and `L` in `TO_CHAR`"),
+    MONEY("`MONEY`"),
     MIXED_COLUMNS("A quoted literal that does not fit in `UNION` or `VALUES`"),
     OFFSETS("An offset in a `TIMESTAMP` or `TIME`"),
     ZONES("Time zones"),
@@ -56,11 +56,11 @@ enum KnownDifference {
     JSON_TEXT("The text of JSON"),
     JSON_OBJECT("`JSON_OBJECT(a, b)`"),
     WHOLE_ROWS("The name of a table as a value"),
-    UNKNOWN_NAMES("An unknown name, also a system column or a table that is not in `FROM`"),
+    UNKNOWN_NAMES("An unknown name"),
     OPEN_ORDER("An order that the statement leaves open"),
     RETURNING("`RETURNING *` after `FROM` or `USING`"),
     CONFLICT_TARGETS("The target of `ON CONFLICT`"),
-    IDENTITIES("Identity columns");
+    IDENTITIES("NULL for an identity column");
 
     private final String title;
 

@@ -9,21 +9,23 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KnownDifferenceTest {
-    private static final Path PAGE = Path.of("../../docs/sql/sql.md");
-    private static final String SECTION = "## Differences from PostgreSQL";
+    private static final Path PAGE = Path.of("../../docs/sql/differences.md");
+    private static final int POSTGRESQL_COLUMN = 3;
+    private static final int SQL_COLUMN = 4;
+
+    /** The subjects of the rows in which the column of a dialect states a difference. */
+    private static List<String> differencesIn(int column) throws IOException {
+        return Files.readAllLines(PAGE).stream()
+                .filter(line -> line.startsWith("| "))
+                .map(line -> line.split(" *(?<!\\\\)\\| *", -1))
+                .filter(cells -> !cells[column].isEmpty() && !cells[column].equals("as PostgreSQL"))
+                .map(cells -> cells[1])
+                .toList();
+    }
 
     @Test
-    void theTableForReadersHasTheSameRows() throws IOException {
-        List<String> rows = Files.readAllLines(PAGE).stream()
-                .dropWhile(line -> !line.equals(SECTION))
-                .skip(1)
-                .takeWhile(line -> !line.startsWith("## "))
-                .filter(line -> line.startsWith("| "))
-                .map(line -> line.split("\\|", -1)[1].strip())
-                .skip(1)
-                .toList();
-
-        assertThat(rows).isEqualTo(KnownDifference.titles());
+    void theManualNamesEachDifferenceOfTheDialectSql() throws IOException {
+        assertThat(differencesIn(SQL_COLUMN)).doesNotHaveDuplicates().containsAll(KnownDifference.titles());
     }
 
     /** Waiting takes two connections, as in ExplicitLocksTest. PostgreSQL leaves an open order undefined. Partita lacks the type MONEY. */
@@ -37,9 +39,8 @@ class KnownDifferenceTest {
 
     @Test
     void theManualNamesTheLimitOfEachRemainingDifference() throws IOException {
-        String page = Files.readString(PAGE.resolveSibling("postgresql.md"));
+        List<String> subjects = differencesIn(POSTGRESQL_COLUMN);
 
-        assertThat(DialectDifference.values())
-                .allMatch(difference -> page.contains("| " + difference.limit.title + " |"));
+        assertThat(DialectDifference.values()).allMatch(difference -> subjects.contains(difference.limit.title));
     }
 }
