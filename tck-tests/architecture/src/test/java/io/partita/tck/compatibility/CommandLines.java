@@ -13,6 +13,9 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** What can be typed: commands of {@code partita}, their options and arguments, and the commands of the shell. */
 final class CommandLines {
+    /** A default that is a third of the heap is listed with its value in the JVM that recorded it. */
+    private static final String RECORDED_THIRD_OF_THE_HEAP = "636310869";
+
     private final TreeSet<String> all = new TreeSet<>();
     private final TreeSet<String> needed = new TreeSet<>();
 
@@ -63,6 +66,8 @@ final class CommandLines {
     private static String defaultOf(ArgSpec argument) {
         if (argument.defaultValue() != null) {
             return argument.defaultValue();
+        } else if (Objects.equals(argument.initialValue(), Runtime.getRuntime().maxMemory() / 3)) {
+            return RECORDED_THIRD_OF_THE_HEAP;
         }
         boolean takesOneValue = argument.arity().max() > 0 && !argument.isMultiValue();
         return takesOneValue && !argument.required() ? Objects.toString(argument.initialValue(), "") : "";

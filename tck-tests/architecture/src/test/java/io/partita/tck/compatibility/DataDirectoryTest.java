@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
@@ -248,40 +249,44 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
     void ofOneProcessGivesTheAnswersOfItsRelease(String release) throws Exception {
         Released.unpack(release + "/file.tgz", directory);
-        checkAnswers(release, "jdbc:partita:file:" + directory.resolve("file"));
+        checkAnswers(release, "jdbc:partita:file:" + directory.resolve("file"), Map.of());
     }
 
     /** Its data is still in the write-ahead log. The keys were made for this test alone. */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "0.2.0, PTKA2QCUPA5BC2T7YPGP, QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw",
-        "0.3.0, PTKAGQDZEX3RVQUPDYPR, GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E"
+        "0.3.0, PTKAGQDZEX3RVQUPDYPR, GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E",
+        "0.4.0, PTKAI2CZ3KR6UUME3MUP, V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"
     })
     void ofAServerGivesTheAnswersOfItsRelease(String release, String key, String secret) throws Exception {
         Released.unpack(release + "/server.tgz", directory);
         try (PartitaProcess server =
                 PartitaProcess.start(directory, List.of(), "server", "--data=" + directory.resolve("srv"))) {
             server.awaitReady();
-            try (Connection connection = DriverManager.getConnection(server.url(), key, secret)) {
-                ReleasedAnswers.check(release + "/answers.txt", connection);
-            }
+            checkAnswers(release, server.url(), Map.of("user", key, "password", secret));
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
     void ofAClusterGivesTheAnswersOfItsRelease(String release) throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.startAt(release + "/cluster.tgz", List.of(8223, 8226, 8229));
-            checkAnswers(release, cluster.url());
+            checkAnswers(release, cluster.url(), Map.of());
         }
     }
 
-    private static void checkAnswers(String release, String url) throws Exception {
-        try (Connection connection = DriverManager.getConnection(url)) {
+    private static void checkAnswers(String release, String url, Map<String, String> credentials) throws Exception {
+        Properties properties = new Properties();
+        properties.putAll(credentials);
+        if (release.equals("0.4.0")) {
+            properties.put("dialect", "postgresql");
+        }
+        try (Connection connection = DriverManager.getConnection(url, properties)) {
             ReleasedAnswers.check(release + "/answers.txt", connection);
         }
     }

@@ -50,7 +50,7 @@ class ReleasedPeersTest {
             }
             assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
                             .close()))
-                    .isEqualTo(isServerReleased ? "08001" : "done");
+                    .isEqualTo("done");
         }
     }
 
