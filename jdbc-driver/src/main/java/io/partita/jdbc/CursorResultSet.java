@@ -17,7 +17,7 @@ import io.partita.jdbc.statement.ResultKind;
 import io.partita.jdbc.value.FieldSize;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;

@@ -23,7 +23,7 @@ import io.partita.jdbc.statement.Warnings;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;

@@ -2,7 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.session.SessionCommit;
 import java.time.Duration;
 import java.util.LinkedHashMap;

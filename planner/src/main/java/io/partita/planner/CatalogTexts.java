@@ -3,7 +3,7 @@ package io.partita.planner;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.view.following.FollowingViews;
 import io.partita.planner.bind.write.DefaultBinder;
-import io.partita.planner.execute.StoredTexts;
+import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;

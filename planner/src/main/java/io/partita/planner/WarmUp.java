@@ -8,7 +8,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;

@@ -1,6 +1,6 @@
 package io.partita.planner;
 
-import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.access.Workers;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;

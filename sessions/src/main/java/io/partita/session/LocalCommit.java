@@ -1,8 +1,8 @@
 package io.partita.session;
 
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.transaction.Commit;
-import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.write.transaction.Commit;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.session.SessionOptions;
 
 /** The commit of a transaction in this process. */

@@ -1,7 +1,7 @@
 package io.partita.session;
 
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.session.SessionOptions;
 
 /** What an ended transaction has come down to. It outlives its session, so that another connection can resolve it. */

@@ -8,7 +8,7 @@ import io.partita.jdbc.statement.Batch;
 import io.partita.jdbc.statement.BoundParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;

@@ -6,7 +6,7 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.statement.Batch;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.catalog.SqlTable;
 import java.sql.SQLException;
 import java.util.Arrays;

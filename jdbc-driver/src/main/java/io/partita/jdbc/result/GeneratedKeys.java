@@ -1,7 +1,7 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

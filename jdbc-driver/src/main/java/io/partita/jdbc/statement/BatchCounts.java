@@ -2,7 +2,7 @@ package io.partita.jdbc.statement;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.error.QueryErrorCode;
 import java.sql.BatchUpdateException;
 import java.sql.SQLException;

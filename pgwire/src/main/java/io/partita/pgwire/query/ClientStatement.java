@@ -6,7 +6,7 @@ import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.session.Execution;
 import java.sql.SQLException;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;

@@ -11,7 +11,7 @@ import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.value.ParameterValues;
 import io.partita.pgwire.value.WireType;
 import io.partita.planner.PreparedQuery;
-import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.session.Execution;

@@ -1,5 +1,6 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.model.error.QueryException;
 

@@ -1,9 +1,9 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.lock.Lock;
-import io.partita.planner.execute.read.Contention;
-import io.partita.planner.execute.read.Workers;
-import io.partita.planner.execute.transaction.Transaction;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.AdvisoryLocks;
 import io.partita.planner.model.session.Execution;

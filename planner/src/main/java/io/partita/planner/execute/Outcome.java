@@ -1,5 +1,7 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.execute.query.RowCursor;
+
 /** What executing a statement gives. */
 public sealed interface Outcome {
 

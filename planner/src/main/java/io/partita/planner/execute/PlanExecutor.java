@@ -8,31 +8,46 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.parser.syntax.Statement.ExplainFormat;
-import io.partita.planner.execute.advice.OrderAdvice;
-import io.partita.planner.execute.change.TableChanges;
-import io.partita.planner.execute.constraint.ConstrainedWrites;
-import io.partita.planner.execute.explain.Actual;
-import io.partita.planner.execute.explain.PlanExplanation;
-import io.partita.planner.execute.explain.StepRows;
-import io.partita.planner.execute.forecast.Evidence;
-import io.partita.planner.execute.forecast.Forecast;
-import io.partita.planner.execute.forecast.StoreEvidence;
-import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.ReadState;
-import io.partita.planner.execute.read.StatementScans;
-import io.partita.planner.execute.read.Workers;
-import io.partita.planner.execute.restore.TableAdoption;
-import io.partita.planner.execute.transaction.AtomicStatement;
-import io.partita.planner.execute.transaction.StatementRules;
-import io.partita.planner.execute.transaction.Transaction;
-import io.partita.planner.execute.transaction.Transactions;
+import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.access.UnexpiredItems;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.inspect.PlannedScans;
+import io.partita.planner.execute.inspect.ShownRows;
+import io.partita.planner.execute.inspect.advice.OrderAdvice;
+import io.partita.planner.execute.inspect.explain.Actual;
+import io.partita.planner.execute.inspect.explain.PlanExplanation;
+import io.partita.planner.execute.inspect.forecast.Evidence;
+import io.partita.planner.execute.inspect.forecast.Forecast;
+import io.partita.planner.execute.inspect.forecast.StoreEvidence;
+import io.partita.planner.execute.query.ConfirmedRows;
+import io.partita.planner.execute.query.LimitedRows;
+import io.partita.planner.execute.query.ListedRows;
+import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.query.RowsInState;
+import io.partita.planner.execute.query.read.Demand;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.query.read.StatementScans;
+import io.partita.planner.execute.query.read.StepRows;
+import io.partita.planner.execute.schema.BackupExecutor;
+import io.partita.planner.execute.schema.DefinitionExecutor;
+import io.partita.planner.execute.schema.ShortNames;
+import io.partita.planner.execute.schema.StoredTexts;
+import io.partita.planner.execute.schema.change.TableChanges;
+import io.partita.planner.execute.schema.restore.TableAdoption;
 import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.execute.write.QueriedItems;
+import io.partita.planner.execute.write.ReturnedRows;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.StepsWriter;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.execute.write.Written;
+import io.partita.planner.execute.write.constraint.ConstrainedWrites;
+import io.partita.planner.execute.write.transaction.AtomicStatement;
+import io.partita.planner.execute.write.transaction.LockedRows;
+import io.partita.planner.execute.write.transaction.StatementRules;
+import io.partita.planner.execute.write.transaction.Transaction;
+import io.partita.planner.execute.write.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableUpkeep;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -131,7 +146,7 @@ public final class PlanExecutor {
      */
     public Outcome execute(Plan plan, Arguments arguments, Execution execution) {
         if (plan instanceof Plan.Reading reading) {
-            return new Outcome.Rows(query(reading, arguments, execution, in -> RowOpener.open(reading, catalog, in)));
+            return new Outcome.Rows(query(reading, arguments, execution, in -> QueryOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution, StatementRules.Step::finish);
         } else if (plan instanceof Plan.Staged staged) {
@@ -342,7 +357,7 @@ public final class PlanExecutor {
     }
 
     private RowCursor allRows(Plan.Reading query, ReadContext context) {
-        return rows(query, context, in -> RowOpener.openAll(query, catalog, in));
+        return rows(query, context, in -> QueryOpener.openAll(query, catalog, in));
     }
 
     private ReadState state(PlanAccesses accesses, ReadContext context) {
@@ -378,7 +393,7 @@ public final class PlanExecutor {
             Function<Demand, RowCursor> query = demand -> rows(
                     plan.query(),
                     context(arguments, execution, true),
-                    in -> new LimitedRows(RowOpener.open(plan.query(), demand, catalog, in), 0, demand.items()));
+                    in -> new LimitedRows(QueryOpener.open(plan.query(), demand, catalog, in), 0, demand.items()));
             return new LockedRows(plan, query, transaction, transactions.store(), context(arguments, execution, true))
                     .open();
         }
@@ -522,7 +537,7 @@ public final class PlanExecutor {
     private @Nullable RowSource found(WritePlan write, ReadContext context, @Nullable ReadState shared) {
         ReadContext own = context(context.arguments(), context.execution(), true);
         Function<Plan.Reading, RowCursor> rows =
-                query -> shared == null ? allRows(query, own) : RowOpener.openAll(query, catalog, own.in(shared));
+                query -> shared == null ? allRows(query, own) : QueryOpener.openAll(query, catalog, own.in(shared));
         if (write instanceof WritePlan.EachFound found) {
             return new QueriedItems(rows.apply(found.query()), found.attributes());
         }
@@ -580,7 +595,7 @@ public final class PlanExecutor {
         StepRows steps = new StepRows();
         Outcome outcome = plan instanceof Plan.Reading reading
                 ? new Outcome.Rows(
-                        query(reading, arguments, execution, in -> RowOpener.open(reading, catalog, in, steps)))
+                        query(reading, arguments, execution, in -> QueryOpener.open(reading, catalog, in, steps)))
                 : execute(plan, arguments, execution);
         long rows = count(outcome);
         Duration taken = Duration.between(begin, clock.instant());

@@ -1,9 +1,11 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.transaction.StatementRules;
+import io.partita.planner.execute.query.ListedRows;
+import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.write.transaction.StatementRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.testing.Bench;

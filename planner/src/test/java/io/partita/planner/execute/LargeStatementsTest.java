@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;

@@ -10,6 +10,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;

@@ -3,7 +3,7 @@ package io.partita.session.client;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package io.partita.session.client;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.SessionCommit;

@@ -3,7 +3,7 @@ package io.partita.session.client;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.session.wire.Payload;

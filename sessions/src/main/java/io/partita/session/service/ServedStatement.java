@@ -1,8 +1,8 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.RowCursor;
-import io.partita.planner.execute.memory.HeapSize;
+import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;

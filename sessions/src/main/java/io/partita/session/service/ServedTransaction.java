@@ -1,7 +1,7 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.request.RequestToken;
-import io.partita.planner.execute.transaction.Resolution;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;

@@ -1,11 +1,11 @@
 package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.memory.PackedItem;
-import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.UndoingStore;
+import io.partita.planner.execute.access.UndoingStore;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.memory.PackedItem;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;

@@ -2,9 +2,9 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.memory.PackedValues;
-import io.partita.planner.execute.read.MemoryBound;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.memory.PackedValues;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.pushdown.ConditionTranslator;
+import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.List;

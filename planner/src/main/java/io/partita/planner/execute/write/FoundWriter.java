@@ -2,8 +2,8 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.planner.execute.read.KeyValues;
-import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;

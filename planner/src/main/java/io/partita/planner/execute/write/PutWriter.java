@@ -10,7 +10,7 @@ import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.error.QueryErrorCode;

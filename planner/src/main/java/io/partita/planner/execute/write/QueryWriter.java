@@ -1,7 +1,7 @@
 package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;

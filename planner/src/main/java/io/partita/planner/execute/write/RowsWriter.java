@@ -1,8 +1,8 @@
 package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.read.MemoryBound;
-import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;

@@ -2,12 +2,12 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.memory.HeapSize;
-import io.partita.planner.execute.read.Cursor;
-import io.partita.planner.execute.read.Demand;
-import io.partita.planner.execute.read.OptimisticRun;
-import io.partita.planner.execute.read.ReadContext;
-import io.partita.planner.execute.read.TableReader;
+import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.read.Demand;
+import io.partita.planner.execute.query.read.OptimisticRun;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.query.read.TableReader;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Search;

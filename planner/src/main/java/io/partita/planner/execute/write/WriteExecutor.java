@@ -1,6 +1,6 @@
 package io.partita.planner.execute.write;
 
-import io.partita.planner.execute.read.ReadContext;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;

@@ -8,7 +8,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.planner.execute.read.KeyValues;
+import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.error.QueryErrorCode;

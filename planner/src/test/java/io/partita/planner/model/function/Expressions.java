@@ -3,7 +3,7 @@ package io.partita.planner.model.function;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.execute.RowCursor;
+import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;

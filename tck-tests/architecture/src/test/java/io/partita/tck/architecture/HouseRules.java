@@ -91,7 +91,15 @@ final class HouseRules {
 
     List<ArchRule> partsOfThePlanner() {
         return List.of(
-                part("model"), part("bind", "model"), part("optimize", "bind", "model"), part("execute", "model"));
+                part("model"),
+                part("bind", "model"),
+                part("optimize", "bind", "model"),
+                part("execute", "model"),
+                part("execute.access", "model"),
+                part("execute.query", "execute.access", "model"),
+                part("execute.write", "execute.query", "execute.access", "model"),
+                part("execute.schema", "execute.write", "execute.query", "execute.access", "model"),
+                part("execute.inspect", "execute.schema", "execute.write", "execute.query", "execute.access", "model"));
     }
 
     private ArchRule part(String part, String... used) {

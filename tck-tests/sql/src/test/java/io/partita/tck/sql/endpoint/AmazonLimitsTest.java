@@ -11,7 +11,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
 import io.partita.planner.QueryEngine;
-import io.partita.planner.execute.read.Workers;
+import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.sql.Connection;

@@ -15,7 +15,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
-import io.partita.planner.execute.constraint.Guards;
+import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.model.constraint.TableRules;
 import java.nio.file.Path;
 import java.util.ArrayList;

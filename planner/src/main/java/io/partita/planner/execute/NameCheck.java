@@ -1,0 +1,124 @@
+package io.partita.planner.execute;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.planner.execute.inspect.namecheck.DryRunStore;
+import io.partita.planner.execute.inspect.namecheck.MissingNames;
+import io.partita.planner.execute.inspect.namecheck.NameWatchingStore;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.names.UnsampledName;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions.UnknownNames;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+/**
+ * Applies the policy for unknown names to one execution. A query warns at once, and withdraws the warning when an item
+ * has the name. A statement that may be refused first has a dry run, which ends when items have shown all names.
+ */
+public final class NameCheck {
+    /** A misspelt name reads as NULL, which causes these failures. */
+    private static final Set<QueryErrorCode> CONSEQUENCES =
+            EnumSet.of(QueryErrorCode.NULL_KEY, QueryErrorCode.TYPE_MISMATCH);
+
+    private final List<UnsampledName> names;
+    private final PlanExecutor executor;
+    private final Execution execution;
+
+    public NameCheck(List<UnsampledName> names, PlanExecutor executor, Execution execution) {
+        this.names = names;
+        this.executor = executor;
+        this.execution = execution;
+    }
+
+    /**
+     * Checks a plan before it runs, and returns the executor to run it with.
+     *
+     * @param arguments makes the arguments of each entry of a batch, for an execution
+     * @throws QueryException UNKNOWN_COLUMN if the policy refuses the statement; nothing has changed then
+     */
+    public PlanExecutor before(Plan plan, Function<Execution, List<Arguments>> arguments) {
+        boolean isStrict = execution.options().unknownNames() == UnknownNames.ERROR;
+        boolean isQuery = plan instanceof Plan.Reading || plan instanceof Plan.Locking;
+        if (plan instanceof Plan.Explaining explaining && explaining.analyze()) {
+            return before(explaining.plan(), arguments);
+        } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : isQuery && isStrict) {
+            dryRun(plan, arguments);
+            return executor;
+        } else if (plan instanceof Plan.Staged) {
+            // A dry run of a write returns no rows for the next part.
+            for (UnsampledName name : names) {
+                if (isRefused(name, true)) {
+                    throw name.refusal();
+                }
+            }
+        }
+        warn(names);
+        return isQuery
+                ? executor.on(new NameWatchingStore(
+                        executor.store(), new MissingNames(names, name -> execution.withdraw(name.warning()))))
+                : executor;
+    }
+
+    private boolean readsAny() {
+        return names.stream().anyMatch(name -> name.use() == UnsampledName.Use.READ);
+    }
+
+    private void dryRun(Plan plan, Function<Execution, List<Arguments>> arguments) {
+        Execution dry = execution.child();
+        AtomicInteger left = new AtomicInteger(names.size());
+        MissingNames missing = new MissingNames(names, name -> {
+            if (left.decrementAndGet() == 0) {
+                dry.cancel();
+            }
+        });
+        List<Arguments> entries = arguments.apply(dry);
+        boolean changesRows = false;
+        for (int i = 0; i < entries.size() && left.get() > 0; i++) {
+            try {
+                changesRows |= rows(plan, entries.get(i), dry, missing) > 0;
+            } catch (QueryException failure) {
+                // The real run of a batch reports the failure of an entry, and goes on with the others.
+                if (left.get() > 0 && entries.size() == 1 && !CONSEQUENCES.contains(failure.code())) {
+                    throw failure;
+                }
+                execution.checkRunning();
+                changesRows = true;
+            }
+        }
+        for (UnsampledName name : missing.list()) {
+            if (isRefused(name, changesRows)) {
+                throw name.refusal();
+            }
+        }
+        warn(missing.list());
+    }
+
+    private boolean isRefused(UnsampledName name, boolean changesRows) {
+        return switch (execution.options().unknownNames()) {
+            case AUTO -> changesRows && name.endangersData();
+            case WARN -> false;
+            case ERROR -> true;
+        };
+    }
+
+    /** How many rows a plan would return or write. */
+    private long rows(Plan plan, Arguments arguments, Execution dry, MissingNames missing) {
+        ItemStore store = plan instanceof Plan.Writing writing
+                ? new DryRunStore(
+                        executor.store(),
+                        missing,
+                        writing.write().table().description().definition().key())
+                : new NameWatchingStore(executor.store(), missing);
+        return executor.on(store).count(plan, arguments, dry);
+    }
+
+    private void warn(List<UnsampledName> unknown) {
+        unknown.forEach(name -> execution.warn(name.warning()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.partita.planner.execute.access;
+
+import io.partita.engine.api.pace.GrowingPause;
+import io.partita.planner.model.session.Execution;
+import java.time.Duration;
+
+/** The growing pauses of a statement that waits for other writers, up to the session's lock time-out. For one thread. */
+public final class Contention {
+    private static final GrowingPause PAUSE = GrowingPause.ofMillis(2, 64);
+
+    private final Workers.Pause pause;
+    private final Execution execution;
+    private final Duration patience;
+    private Duration waited = Duration.ZERO;
+    private int failures;
+
+    public Contention(Workers.Pause pause, Execution execution) {
+        this(pause, execution, execution.options().transactions().lockTimeout());
+    }
+
+    /** The same with another time-out. */
+    public Contention(Workers.Pause pause, Execution execution, Duration patience) {
+        this.pause = pause;
+        this.execution = execution;
+        this.patience = patience;
+    }
+
+    /**
+     * Waits before the next attempt. Returns false, without waiting, if the time is up.
+     *
+     * @throws io.partita.planner.model.error.QueryException CANCELLED or TIMED_OUT
+     */
+    public boolean pause() {
+        if (!hasTime()) {
+            return false;
+        }
+        pauseFor(pause.spread(PAUSE.after(++failures)));
+        return true;
+    }
+
+    public boolean hasTime() {
+        return waited.compareTo(patience) < 0;
+    }
+
+    public void pauseFor(Duration time) {
+        pause.inSteps(time, execution);
+        spend(time);
+    }
+
+    /** Counts the time of a failed attempt towards the time-out. */
+    public void spend(Duration time) {
+        waited = waited.plus(time.abs());
+    }
+
+    public Duration waited() {
+        return waited;
+    }
+}

@@ -1,0 +1,142 @@
+package io.partita.planner.execute.access;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.planner.execute.query.read.OptimisticRun;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.PlanAccesses;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Which state of the store the reads of one run of a plan see. Safe for any number of threads. */
+public final class ReadState implements AutoCloseable {
+
+    /** Each request reads what is committed then. */
+    public static final ReadState CURRENT = new ReadState(null, Use.NEVER);
+
+    /** A scan of a table with more items belongs to a report, which can afford a snapshot. */
+    private static final long SMALL_TABLE = 1_000;
+
+    private final @Nullable SharedSnapshot snapshot;
+    private final Use use;
+
+    /** The state of an optimistic attempt, or null. */
+    private final @Nullable Snapshot attempt;
+
+    /** Null unless the run is first tried without a snapshot. */
+    private final @Nullable Trial optimistic;
+
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /** Whether a request with a state of its own would only repeat the attempts of the run. */
+    private volatile boolean hasTriedIndexes;
+
+    private record Trial(ItemStore store, PlanAccesses accesses) {}
+
+    private enum Use {
+        /** The statement only keeps the snapshot of its transaction open, which chooses the reads that use it. */
+        NEVER,
+
+        /** The plan has one access and runs it once, so one request may be all. That needs no snapshot to be opened. */
+        AFTER_ONE_REQUEST,
+
+        ALWAYS
+    }
+
+    private ReadState(@Nullable SharedSnapshot snapshot, Use use) {
+        this(snapshot, use, null, null);
+    }
+
+    private ReadState(
+            @Nullable SharedSnapshot snapshot, Use use, @Nullable Snapshot attempt, @Nullable Trial optimistic) {
+        this.snapshot = snapshot;
+        this.use = use;
+        this.attempt = attempt;
+        this.optimistic = optimistic;
+    }
+
+    public static ReadState ofAttempt(Snapshot attempt) {
+        return new ReadState(null, Use.NEVER, attempt, null);
+    }
+
+    /** The snapshot of a transaction, of which the statement becomes a user. */
+    public static ReadState ofTransaction(SharedSnapshot snapshot, boolean isRead) {
+        return new ReadState(snapshot.retained(), isRead ? Use.ALWAYS : Use.NEVER);
+    }
+
+    /** A state of the statement's own. */
+    public static ReadState ofStatement(ItemStore store, PlanAccesses accesses, TransactionOptions options) {
+        List<TableAccess> all = accesses.all();
+        if (all.isEmpty() || (accesses.isSingle() && all.get(0).path() instanceof AccessPath.KeyLookup)) {
+            return CURRENT;
+        }
+        boolean isCluster = store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
+        Duration age = options.snapshotAge();
+        return new ReadState(
+                new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age)),
+                accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
+                null,
+                isCluster && all.stream().noneMatch(ReadState::isLongScan) ? new Trial(store, accesses) : null);
+    }
+
+    private static boolean isLongScan(TableAccess access) {
+        return access.path() instanceof AccessPath.SegmentedScan scan
+                && scan.table().description().size().items() > SMALL_TABLE;
+    }
+
+    /** Whether an {@link OptimisticRun} may spare the statement its snapshot. */
+    public boolean isOptimistic() {
+        return optimistic != null;
+    }
+
+    public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
+        Trial trial = Objects.requireNonNull(optimistic);
+        return trial.store().readOptimistically(state -> {
+            hasTriedIndexes = !trial.accesses().indexes().values().stream().allMatch(Set::isEmpty);
+            return reading.apply(state);
+        });
+    }
+
+    /** Whether accesses have to see one state. In a cluster, eventually consistent reads of document tables keep their speed instead. */
+    public static boolean isNeeded(
+            Capabilities store, List<TableAccess> accesses, SessionOptions options, boolean isOfWrite) {
+        return isOfWrite
+                || store.snapshots() == Snapshot.Support.LOCAL
+                || accesses.stream()
+                        .anyMatch(access -> access.consistent() != null
+                                ? access.consistent()
+                                : options.consistentReads()
+                                        || access.path().targets().stream()
+                                                .anyMatch(target -> TableTraits.isSqlTable(target.table()
+                                                        .description()
+                                                        .definition())));
+    }
+
+    /** The snapshot of a request, or null for the current state. */
+    public @Nullable Snapshot snapshot() {
+        return snapshot == null || use == Use.NEVER ? attempt : snapshot.get();
+    }
+
+    /** Whether a request that may be the only one of its access can read a state of its own. */
+    public boolean allowsOwnState() {
+        return snapshot != null && use == Use.AFTER_ONE_REQUEST && !hasTriedIndexes && !snapshot.wasAskedFor();
+    }
+
+    @Override
+    public void close() {
+        if (snapshot != null && isClosed.compareAndSet(false, true)) {
+            snapshot.release();
+        }
+    }
+}

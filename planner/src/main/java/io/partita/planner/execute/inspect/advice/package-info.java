@@ -1,0 +1,10 @@
+/**
+ * The statements that would replace a scan by a range. They depend on the whole plan and on the store, so they are found only for
+ * EXPLAIN and for a refusal.
+ *
+ * <p>Start at {@link io.partita.planner.execute.inspect.advice.OrderAdvice}.
+ */
+@NullMarked
+package io.partita.planner.execute.inspect.advice;
+
+import org.jspecify.annotations.NullMarked;

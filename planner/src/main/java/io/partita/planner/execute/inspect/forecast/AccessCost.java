@@ -1,0 +1,31 @@
+package io.partita.planner.execute.inspect.forecast;
+
+import io.partita.planner.model.plan.TableAccess;
+
+/**
+ * What a table access costs, all of its runs together.
+ *
+ * @param units read units
+ * @param items that the store evaluates
+ * @param rows that pass the filter and the remainder
+ * @param isKept whether its rows are kept after the first run, so that further runs are free
+ */
+public record AccessCost(
+        TableAccess access, Amount units, double roundTrips, Amount items, Amount rows, boolean isKept) {
+
+    /** The cost of several runs, of which so many share their round trips. */
+    AccessCost times(Amount runs, int together) {
+        Amount paid = isKept ? runs.atMost(Amount.ONE) : runs;
+        return new AccessCost(
+                access,
+                units.times(paid),
+                roundTrips * Math.ceil(paid.expected() / together),
+                items.times(paid),
+                rows.times(paid),
+                isKept);
+    }
+
+    AccessCost kept() {
+        return new AccessCost(access, units, roundTrips, items, rows, true);
+    }
+}

@@ -1,0 +1,30 @@
+package io.partita.planner.execute.inspect.forecast;
+
+import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.CostModel;
+
+/**
+ * What one branch of an access path reads if nothing ends it early.
+ *
+ * @param parts the keys, item collections or segments, each of which is rounded up to a read unit
+ * @param isLookup whether each item is such a part, and may be absent
+ */
+record BranchExtent(AccessTarget target, Amount parts, Amount items, boolean isLookup, boolean fetchesItems) {
+
+    /** The cost of reading so many of its items, without that of fetching them. */
+    Amount units(Amount read, CostModel cost) {
+        double smallest = cost.range(target, 0).readUnits();
+        if (isLookup) {
+            double each = cost.lookups(target.size(), 1).readUnits();
+            return read.times(new Amount(smallest, each, each));
+        }
+        double count = Math.max(1, parts.expected());
+        Amount together = read.map(some -> cost.range(target, some).readUnits());
+        return parts.most() == 0
+                ? Amount.ZERO
+                : new Amount(
+                        Math.max(together.least(), parts.least() * smallest),
+                        count * cost.range(target, read.expected() / count).readUnits(),
+                        together.most() + (parts.most() - 1) * smallest);
+    }
+}

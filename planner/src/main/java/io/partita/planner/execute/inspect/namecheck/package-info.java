@@ -1,0 +1,9 @@
+/**
+ * Looks for unsampled names in the items that a statement reads, and warns of unknown ones or refuses the statement.
+ *
+ * <p>Start at {@link io.partita.planner.execute.NameCheck}.
+ */
+@NullMarked
+package io.partita.planner.execute.inspect.namecheck;
+
+import org.jspecify.annotations.NullMarked;

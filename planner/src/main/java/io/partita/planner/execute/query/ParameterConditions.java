@@ -1,0 +1,25 @@
+package io.partita.planner.execute.query;
+
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.RowNode;
+
+/** Whether rows that depend on conditions on parameters alone can be there. */
+public final class ParameterConditions {
+    private ParameterConditions() {}
+
+    public static boolean of(RowNode.OnlyIf node, Arguments arguments) {
+        return node.conditions().stream().allMatch(condition -> isPossible(condition, arguments));
+    }
+
+    private static boolean isPossible(Scalar condition, Arguments arguments) {
+        try {
+            return condition.isTrue(Row.EMPTY, arguments);
+        } catch (QueryException refused) {
+            // The input will refuse it too, if it comes to that.
+            return true;
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.partita.planner.execute.query.operator.grouping;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.model.expression.Row;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Hands each value on once, with the first row that has it. */
+final class DistinctValues implements Accumulator.Mergeable {
+    private final Accumulator function;
+    private final boolean keepsRows;
+    private final MemoryBound memory;
+    private final Map<AttributeValue, Row> seen = new LinkedHashMap<>();
+
+    /**
+     * Nothing yet.
+     *
+     * @param keepsRows whether the function needs the rows beside the values
+     */
+    DistinctValues(Accumulator function, boolean keepsRows, MemoryBound memory) {
+        this.function = function;
+        this.keepsRows = keepsRows;
+        this.memory = memory;
+    }
+
+    @Override
+    public void add(AttributeValue value, Row row) {
+        Row kept = keepsRows ? row : Row.EMPTY;
+        if (seen.putIfAbsent(value, kept) == null) {
+            memory.add(HeapSize.of(value) + (keepsRows ? HeapSize.of(row) : 0));
+            function.add(value, row);
+        }
+    }
+
+    boolean has(AttributeValue value) {
+        return seen.containsKey(value);
+    }
+
+    /** Hands on a value that it has not seen and will not see again, without remembering it. */
+    void addOnce(AttributeValue value) {
+        function.add(value, Row.EMPTY);
+    }
+
+    @Override
+    public AttributeValue state() {
+        return AttributeValue.of(List.copyOf(seen.keySet()));
+    }
+
+    @Override
+    public void merge(AttributeValue state) {
+        ((AttributeValue.ListValue) state).elements().forEach(value -> add(value, Row.EMPTY));
+    }
+
+    @Override
+    public AttributeValue result() {
+        return function.result();
+    }
+}

@@ -1,0 +1,58 @@
+package io.partita.planner.execute.query.operator.tuples;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.AttributeValue.NullValue;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ValueOrder;
+import io.partita.planner.model.plan.RowNode.SortTerm;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The order of ORDER BY, over the values that rows are sorted by; NULL and MISSING are both null among them. */
+public final class RowOrder implements Comparator<@Nullable AttributeValue[]> {
+    private final SortTerm[] terms;
+    private final Scalar[] values;
+
+    public RowOrder(List<SortTerm> terms) {
+        this.terms = terms.toArray(SortTerm[]::new);
+        this.values = terms.stream().map(SortTerm::value).toArray(Scalar[]::new);
+    }
+
+    /** An order of so many values, for rows that only have to come together or in the order of their numbers. */
+    public static RowOrder ascending(int width) {
+        return new RowOrder(IntStream.range(0, width)
+                .mapToObj(i -> new SortTerm(new Scalar.Column(i), true, true))
+                .toList());
+    }
+
+    /** What a row is sorted by. */
+    public @Nullable AttributeValue[] keys(Row row, Arguments arguments) {
+        @Nullable AttributeValue[] keys = new AttributeValue[terms.length];
+        Columns.evaluate(values, row, arguments, keys);
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = keys[i] == NullValue.NULL ? null : keys[i];
+        }
+        return keys;
+    }
+
+    @Override
+    public int compare(@Nullable AttributeValue[] left, @Nullable AttributeValue[] right) {
+        return compare(left, right, 0);
+    }
+
+    /** The same for values that begin at an index of both arrays. */
+    public int compare(@Nullable AttributeValue[] left, @Nullable AttributeValue[] right, int first) {
+        for (int i = 0; i < terms.length; i++) {
+            int order =
+                    ValueOrder.compare(left[first + i], right[first + i], terms[i].ascending(), terms[i].nullsFirst());
+            if (order != 0) {
+                return order;
+            }
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,153 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.reduction.Reducer;
+import io.partita.engine.api.reduction.Reduction;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.access.pushdown.ConditionTranslator;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.Execution.Warning;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One access that is being executed.
+ *
+ * @param work makes other items of those of each page, or null
+ */
+record AccessRead(
+        TableAccess access,
+        ReadContext context,
+        MeteredStore store,
+        Demand demand,
+        @Nullable PageWork work) {
+    AccessRead(TableAccess access, ReadContext context, MeteredStore store, Demand demand) {
+        this(access, context, store, demand, null);
+    }
+
+    AccessRead {
+        Scalar remainder = access.remainder();
+        Scalar settled = remainder == null ? null : TimeValues.settled(remainder, context.arguments());
+        access = settled == null || settled == remainder ? access : access.withRemainder(settled);
+    }
+
+    Arguments arguments() {
+        return context.arguments();
+    }
+
+    Workers workers() {
+        return context.workers();
+    }
+
+    /** Warns if a write depends on a global index. The store may have no way to wait for it. */
+    void warnOfLag(@Nullable IndexDefinition index) {
+        if (context.isOfWrite()
+                && index != null
+                && index.isGlobal()
+                && !context.store().capabilities().consistentIndexes()) {
+            context.execution()
+                    .warn(
+                            new Warning(
+                                    Warning.LAGGING_INDEX,
+                                    "the statement finds its rows in the global index \"" + index.name()
+                                            + "\", which may lack the latest writes; the hint /*+ CONSISTENT */ reads the table instead"));
+        }
+    }
+
+    /**
+     * Whether the read of a table or index has to see every acknowledged write. A global index waits for them where the
+     * store can, if the answer would otherwise depend on the access path.
+     */
+    boolean isCurrent(SqlTable table, @Nullable IndexDefinition index) {
+        if (index == null || !index.isGlobal()) {
+            return isConsistent(index);
+        }
+        boolean isNeeded = isConsistent(null)
+                || (access.consistent() == null
+                        && TableTraits.isSqlTable(table.description().definition()));
+        return isNeeded && context.store().capabilities().consistentIndexes();
+    }
+
+    /** Whether reads cost the units of strongly consistent ones; those of global indexes never do. */
+    boolean isConsistent(@Nullable IndexDefinition index) {
+        return context.isConsistent(access, index);
+    }
+
+    /** The filter as the store takes it; null if there is none. */
+    @Nullable
+    Condition filter() {
+        Scalar filter = access.filter();
+        if (filter == null) {
+            return null;
+        }
+        Condition condition = ConditionTranslator.translate(filter, arguments());
+        return ConditionTranslator.isAlways(condition) ? null : condition;
+    }
+
+    /** The items that satisfy the remainder. */
+    Cursor<Item> qualified(Cursor<Item> items) {
+        return access.remainder() == null || work != null
+                ? items
+                : new QualifiedCursor<>(items, item -> isTrue(access.remainder(), item));
+    }
+
+    /**
+     * Reads a page, and has the work done on it.
+     *
+     * @param megabytes that the page should evaluate if the engine does the work
+     */
+    Page page(ReadOptions options, int megabytes, Function<ReadOptions, Page> request) {
+        if (work == null) {
+            return request.apply(options);
+        }
+        Reducer reducer = work.reducer();
+        Page page = request.apply(reducer == null ? options : options.reducedBy(new Reduction(reducer, megabytes)));
+        return new Page(work.finish(page.items()), page.count(), page.scannedCount(), page.lastKey(), page.consumed());
+    }
+
+    /** Whether a budget, a pace or provisioned capacity asks for few read units at a time. */
+    boolean isFrugal(SqlTable table) {
+        return store.hasBudget()
+                || context.options().scanUnitsPerSecond() > 0
+                || table.description().definition().settings().throughput() != null;
+    }
+
+    /** Whether the item satisfies the filter and the remainder, both evaluated here. */
+    boolean qualifies(Item item) {
+        return isTrue(access.filter(), item) && isTrue(access.remainder(), item);
+    }
+
+    boolean isTrue(@Nullable Scalar predicate, Item item) {
+        return predicate == null || predicate.isTrue(item, arguments());
+    }
+
+    /** Whether each item that the store returns is one that the statement gets. */
+    boolean returnsWhatItReads() {
+        return access.remainder() == null;
+    }
+
+    /** How much a read unit pays for. */
+    static double bytesOfAUnit(boolean consistent) {
+        return consistent ? 4096 : 8192;
+    }
+
+    /** The size of an average item or entry in bytes, or 0 if it is not known. */
+    static long averageBytes(SqlTable table, @Nullable IndexDefinition index) {
+        TableDescription description = table.description();
+        TableDescription.IndexDescription entries =
+                index == null ? null : description.indexes().get(index.name());
+        TableDescription.Size size = entries == null ? description.size() : entries.size();
+        return size.items() == 0 ? 0 : Math.max(1, size.bytes() / size.items());
+    }
+}

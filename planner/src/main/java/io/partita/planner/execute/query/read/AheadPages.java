@@ -1,0 +1,59 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.request.Page;
+import io.partita.planner.execute.access.Workers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The pages of one sequence, the next one being read while a page is looked at. A reader that wants only so many rows
+ * has seldom use for the second page, so that one is then not read ahead.
+ */
+final class AheadPages implements PageStream {
+    private final PageSequence sequence;
+    private final Workers workers;
+    private final boolean eager;
+    private @Nullable ReadAheadTask<Page> task;
+    private boolean hasBegun;
+    private boolean hasGiven;
+
+    AheadPages(PageSequence sequence, Workers workers, boolean eager) {
+        this.sequence = sequence;
+        this.workers = workers;
+        this.eager = eager;
+    }
+
+    /** Begins to read the first page, for whoever will come to it. */
+    void start() {
+        if (!hasBegun) {
+            hasBegun = true;
+            task = ReadAheadTask.start(workers, sequence::next);
+        }
+    }
+
+    @Override
+    public @Nullable Page next() {
+        Page page;
+        boolean first = !hasGiven;
+        hasBegun = true;
+        hasGiven = true;
+        if (task != null) {
+            page = task.get();
+            task = null;
+        } else if (sequence.hasNext()) {
+            page = sequence.next();
+        } else {
+            return null;
+        }
+        if (sequence.hasNext() && (eager || (!first && !sequence.isGuessing()))) {
+            task = ReadAheadTask.start(workers, sequence::next);
+        }
+        return page;
+    }
+
+    @Override
+    public void close() {
+        if (task != null) {
+            task.cancel();
+        }
+    }
+}

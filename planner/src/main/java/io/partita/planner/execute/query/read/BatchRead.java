@@ -1,0 +1,54 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.access.BatchBackoff;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.access.Workers;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Up to 100 items by their keys, in the order of the keys. What the store leaves unprocessed is asked for again, with
+ * growing pauses, for as long as the store gets on.
+ *
+ * @param request of one table; its projection holds the key attributes
+ * @param isOnly whether one batch is all that the access reads
+ */
+record BatchRead(
+        MeteredStore store,
+        boolean isOnly,
+        Workers.Pause pause,
+        KeySchema schema,
+        Function<List<PrimaryKey>, BatchGetRequest> request) {
+
+    List<Item> read(List<PrimaryKey> keys) {
+        BatchGetResponse response = store.batchGet(request.apply(keys), isOnly);
+        if (response.unprocessed().isEmpty()) {
+            return response.items();
+        }
+        Map<PrimaryKey, Item> found = new HashMap<>();
+        collect(response.items(), found);
+        List<PrimaryKey> unprocessed = response.unprocessed();
+        BatchBackoff backoff = store.backoff(pause);
+        int sent = keys.size();
+        while (!unprocessed.isEmpty()) {
+            backoff.after(sent, unprocessed.size());
+            sent = unprocessed.size();
+            response = store.batchGet(request.apply(unprocessed), false);
+            collect(response.items(), found);
+            unprocessed = response.unprocessed();
+        }
+        return keys.stream().map(found::get).filter(Objects::nonNull).toList();
+    }
+
+    private void collect(List<Item> items, Map<PrimaryKey, Item> found) {
+        items.forEach(item -> found.put(KeyValues.of(schema, item), item));
+    }
+}

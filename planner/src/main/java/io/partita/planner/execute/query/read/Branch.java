@@ -1,0 +1,223 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.expression.Condition.Comparator;
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.expression.KeyCondition.SortCondition;
+import io.partita.engine.api.expression.Values;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.validation.KeyValidation;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Combinations;
+import io.partita.planner.model.path.QueryRange;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One query: a range of one item collection, with its values filled in.
+ *
+ * @param index null for the table itself
+ */
+record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key, boolean ascending) {
+    /** The most item collections that one access reads. */
+    static final int MAX_BRANCHES = 10_000;
+
+    /** The key of what is read. */
+    KeySchema schema() {
+        return index == null ? table.description().definition().key() : index.key();
+    }
+
+    /** What is read: the name of the table or of the index. */
+    String target() {
+        return index == null ? table.name() : index.name();
+    }
+
+    /** Whether an item, as it is now, is still in the range. */
+    boolean holds(Item item) {
+        return key.matches(schema(), item);
+    }
+
+    /** The values of the leading attributes of a multi-attribute sort key. */
+    List<AttributeValue> sortPrefix() {
+        return key.further()
+                .subList(schema().partitions().size() - 1, key.further().size());
+    }
+
+    /** Whether no item can be in this range and in that of another branch of the same item collection. */
+    boolean isApartFrom(Branch other) {
+        List<AttributeValue> own = key.further();
+        List<AttributeValue> others = other.key.further();
+        if (!own.equals(others)) {
+            int common = Math.min(own.size(), others.size());
+            return !own.subList(0, common).equals(others.subList(0, common));
+        }
+        return isBehind(key.sort(), other.key.sort()) || isBehind(other.key.sort(), key.sort());
+    }
+
+    private static boolean isBehind(
+            KeyCondition.@Nullable SortCondition one, KeyCondition.@Nullable SortCondition other) {
+        if (!(one instanceof KeyCondition.Between range)) {
+            return false;
+        }
+        AttributeValue last = other instanceof KeyCondition.Between between
+                ? between.high()
+                : other instanceof KeyCondition.Compare compare && compare.comparator() == Comparator.LESS_OR_EQUAL
+                        ? compare.value()
+                        : null;
+        return last != null && Values.compare(last, range.low()) < 0;
+    }
+
+    /** How a branch differs from others of the same table. */
+    private record Identity(String index, KeyCondition key) {}
+
+    /**
+     * The queries that these paths stand for: a spread argument is as many as it has elements, and what can match
+     * nothing is none.
+     *
+     * @throws QueryException INVALID_STATEMENT if there are too many
+     */
+    static List<Branch> of(List<AccessPath> paths, Arguments arguments) {
+        List<Branch> branches = new ArrayList<>();
+        Set<Identity> seen = new HashSet<>();
+        for (AccessPath path : paths) {
+            Target target = Target.of(path);
+            for (KeyCondition key : target.keys(arguments)) {
+                if (paths.size() == 1 || seen.add(new Identity(target.indexName(), key))) {
+                    requireFew(branches.size() + 1, target.table());
+                    branches.add(new Branch(target.table(), target.index(), key, target.ascending()));
+                }
+            }
+        }
+        return branches;
+    }
+
+    private static void requireFew(double branches, SqlTable table) {
+        if (branches > MAX_BRANCHES) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the statement asks for more than " + MAX_BRANCHES + " partition key values of table \""
+                            + table.name() + "\" at once; ask for fewer, one statement after another");
+        }
+    }
+
+    static IndexDefinition index(SqlTable table, String name) {
+        return table.description()
+                .definition()
+                .index(name)
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.UNKNOWN_INDEX,
+                        "table \"" + table.name() + "\" has no index \"" + name + "\" any more"));
+    }
+
+    /** A path whose values are not filled in yet. */
+    private record Target(SqlTable table, @Nullable IndexDefinition index, QueryRange range, boolean ascending) {
+
+        static Target of(AccessPath path) {
+            if (path instanceof AccessPath.KeyQuery query) {
+                return new Target(query.table(), null, query.range(), query.ascending());
+            } else if (path instanceof AccessPath.IndexQuery query) {
+                IndexDefinition index = Branch.index(query.table(), query.index());
+                return new Target(query.table(), index, query.range(), query.ascending());
+            }
+            throw new IllegalArgumentException("not a query: " + path);
+        }
+
+        String indexName() {
+            return index == null ? "" : index.name();
+        }
+
+        List<KeyCondition> keys(Arguments arguments) {
+            KeySchema schema = index == null ? table.description().definition().key() : index.key();
+            List<@Nullable SortCondition> sorts = sorts(schema, arguments);
+            if (sorts.isEmpty()) {
+                return List.of();
+            }
+            List<AttributeValue> partitions = candidates(schema.partition(), range.partition(), arguments);
+            if (partitions.isEmpty()) {
+                return List.of();
+            }
+            List<List<AttributeValue>> choices = new ArrayList<>();
+            for (Scalar value : range.further()) {
+                choices.add(candidates(schema.attributes().get(choices.size() + 1), value, arguments));
+            }
+            if (choices.contains(List.of())) {
+                return List.of();
+            }
+            requireFew(partitions.size() * Combinations.count(choices), table);
+            List<KeyCondition> keys = new ArrayList<>();
+            for (List<AttributeValue> further : Combinations.of(choices)) {
+                for (AttributeValue partition : partitions) {
+                    sorts.forEach(sort -> keys.add(new KeyCondition(partition, further, sort)));
+                }
+            }
+            return keys;
+        }
+
+        /** The values that a scalar stands for and that an item can have in this attribute. */
+        private List<AttributeValue> candidates(KeyAttribute attribute, Scalar scalar, Arguments arguments) {
+            List<AttributeValue> candidates = new ArrayList<>();
+            for (AttributeValue value : values(scalar, arguments)) {
+                boolean fits = isTableKey(attribute) || KeyValues.fits(attribute, value);
+                AttributeValue candidate = takesAny(attribute)
+                        ? (value.type() == attribute.type() ? value : null)
+                        : fits
+                                ? KeyValues.candidate(attribute, KeyValidation.MAX_PARTITION_KEY_BYTES, scalar, value)
+                                : null;
+                if (candidate != null) {
+                    candidates.add(candidate);
+                }
+            }
+            return candidates;
+        }
+
+        /** The conditions on the sort key, each of its own items: null is all of them, and none is nothing. */
+        private List<@Nullable SortCondition> sorts(KeySchema schema, Arguments arguments) {
+            if (range.sort() instanceof QueryRange.Times times) {
+                return new ArrayList<>(TimeRanges.of(times, arguments));
+            }
+            KeyAttribute ranged = range.ranged(schema);
+            SortRanges.Filled sort = ranged == null || range.sort() == null
+                    ? SortRanges.Filled.EVERYTHING
+                    : SortRanges.fill(ranged, range.sort(), arguments, isTableKey(ranged), takesAny(ranged));
+            return sort.isNothing() ? List.of() : Collections.singletonList(sort.condition());
+        }
+
+        /**
+         * Whether a value of another type is a mistake. An attribute that is a key of an index alone is compared as if
+         * there were no index: it just does not match.
+         */
+        private boolean isTableKey(KeyAttribute attribute) {
+            return table.description().definition().key().attributes().contains(attribute);
+        }
+
+        /** Whether an entry may have an empty or a long value in this attribute. */
+        private boolean takesAny(KeyAttribute attribute) {
+            return !isTableKey(attribute) && table.definition().takesAnyIndexKeys();
+        }
+
+        private static Collection<AttributeValue> values(Scalar scalar, Arguments arguments) {
+            AttributeValue value = scalar.evaluate(Row.EMPTY, arguments);
+            if (Spread.isSpread(scalar)) {
+                return new LinkedHashSet<>(Spread.elements(value));
+            }
+            return List.of(value == null ? AttributeValue.nullValue() : value);
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.path.AccessPath.KeyLookup;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** GetItem. */
+final class KeyLookupReader {
+    private KeyLookupReader() {}
+
+    static Cursor<Item> open(AccessRead read, KeyLookup path) {
+        PrimaryKey key = KeyValues.primaryKey(
+                path.table().description().definition().key(), path.partition(), path.sort(), read.arguments());
+        return key == null ? Cursor.empty() : open(read, path.table(), key);
+    }
+
+    static Cursor<Item> open(AccessRead read, SqlTable table, PrimaryKey key) {
+        return cursor(read, item(read, table, key));
+    }
+
+    /** The item, whether it qualifies or not, or null. */
+    static @Nullable Item item(AccessRead read, SqlTable table, PrimaryKey key) {
+        GetRequest request = new GetRequest(
+                table.name(), key, ReadPaths.filteredHere(table, read.access()), read.isConsistent(null));
+        return read.store().get(request).item();
+    }
+
+    static Cursor<Item> cursor(AccessRead read, @Nullable Item item) {
+        return item != null && read.qualifies(item) ? Cursor.of(List.of(item)) : Cursor.empty();
+    }
+}

@@ -1,0 +1,269 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.reduction.Reduction;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.QueryRequest;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.access.BatchBackoff;
+import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.access.UndoingStore;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store as one execution sees it: before each request it looks whether the statement is to go on, and after it
+ * tallies what was consumed. Safe to share between the workers of the execution.
+ */
+public final class MeteredStore {
+    /** Read units of the largest page: 1 MB, strongly consistent. */
+    private static final double MOST_OF_A_PAGE = 256;
+
+    private final ItemStore store;
+    private final Execution execution;
+    private final double maxReadUnits;
+    private final @Nullable ReadGate gate;
+    private final ReadState state;
+
+    /**
+     * The store for an execution.
+     *
+     * @param maxReadUnits budget of the statement, or 0 for none
+     */
+    public MeteredStore(ItemStore store, Execution execution, double maxReadUnits) {
+        this(store, execution, maxReadUnits, null, ReadState.CURRENT);
+    }
+
+    MeteredStore(ItemStore store, Execution execution, double maxReadUnits, @Nullable ReadGate gate, ReadState state) {
+        this.state = state;
+        this.store = store;
+        this.execution = execution;
+        this.maxReadUnits = maxReadUnits;
+        this.gate = gate;
+    }
+
+    /** The same for a scan, which ends where its policy ends it. */
+    MeteredStore behind(ScanGate scan) {
+        return new MeteredStore(store, execution, maxReadUnits, scan, state);
+    }
+
+    /** Whether it answers without a network between: such stores read without keeping callers waiting. */
+    boolean isInThisProcess() {
+        return store.capabilities().asynchronous();
+    }
+
+    /** The pauses of one batch of this execution. */
+    BatchBackoff backoff(Workers.Pause pause) {
+        return new BatchBackoff(pause, execution);
+    }
+
+    /** Whether nothing is left of a statement that fails. */
+    public boolean undoesFailures() {
+        return store instanceof UndoingStore undoing && undoing.undoesFailures();
+    }
+
+    /** An access that is alone in its plan reads only one item so, which is one state as it is. */
+    GetResponse get(GetRequest request) {
+        checkRead();
+        try {
+            GetResponse response =
+                    execution.apply(() -> store.get(state.allowsOwnState() ? request : request.in(state.snapshot())));
+            tally(response.consumed(), 1, response.item() == null ? 0 : 1);
+            return response;
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** @param isOnly whether the access has no other keys and no other reads */
+    BatchGetResponse batchGet(BatchGetRequest request, boolean isOnly) {
+        checkRead();
+        try {
+            BatchGetResponse response = read(
+                    snapshot -> store.batchGet(request.in(snapshot)),
+                    isOnly ? answer -> answer.unprocessed().isEmpty() : null);
+            int read = request.keys().size() - response.unprocessed().size();
+            tally(response.consumed(), read, response.items().size());
+            return response;
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** @param isLast whether a first page is all that the access reads; null if the access has other reads */
+    Page query(QueryRequest request, @Nullable Predicate<Page> isLast) {
+        checkRead();
+        try {
+            return tallied(read(
+                    snapshot ->
+                            store.query(request.withOptions(request.options().in(snapshot))),
+                    isLast));
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    Page scan(ScanRequest request) {
+        return scan(request, null);
+    }
+
+    /** @param isLast as for a query */
+    Page scan(ScanRequest request, @Nullable Predicate<Page> isLast) {
+        checkRead();
+        try {
+            Page page = read(
+                    snapshot -> store.scan(request.withOptions(request.options().in(snapshot))), isLast);
+            return tallied(page);
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** The number of items that the store keeps, which costs a request and nothing else. */
+    OptionalLong count(String table, @Nullable String index, boolean consistent) {
+        execution.checkRunning();
+        try {
+            OptionalLong count = read(
+                    snapshot -> snapshot == null
+                            ? store.count(table, index, consistent)
+                            : store.count(table, index, snapshot),
+                    unused -> true);
+            if (count.isPresent()) {
+                execution.addRequest(Consumed.NOTHING, 0, 0);
+            }
+            return count;
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /**
+     * Sends a read in the state of the statement. If it may be the only one, it first reads a state of its own. That answer is dropped if more
+     * has to be read after all.
+     *
+     * @param isComplete whether an answer needs no other; null if every answer does
+     */
+    private <T> T read(Function<@Nullable Snapshot, T> read, @Nullable Predicate<T> isComplete) {
+        return execution.apply(() -> {
+            if (isComplete != null && state.allowsOwnState()) {
+                T answer = read.apply(Snapshot.OF_REQUEST);
+                if (isComplete.test(answer) || state.snapshot() == null) {
+                    return answer;
+                }
+            }
+            return read.apply(state.snapshot());
+        });
+    }
+
+    /**
+     * Writes; a failure is an outcome, because a false condition means different things to different statements.
+     */
+    public WriteOutcome write(WriteRequest request) {
+        execution.checkRunning();
+        WriteOutcome outcome;
+        try {
+            outcome = new WriteOutcome.Done(execution.apply(() -> store.write(request)));
+        } catch (StoreException failure) {
+            outcome = new WriteOutcome.Failed(failure);
+        }
+        return tallied(outcome);
+    }
+
+    /** Does writes that are independent of each other; each counts as one request. */
+    public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+        execution.checkRunning();
+        List<WriteOutcome> outcomes = execution.apply(() -> store.writeEach(requests));
+        outcomes.forEach(this::tallied);
+        return outcomes;
+    }
+
+    private WriteOutcome tallied(WriteOutcome outcome) {
+        if (outcome instanceof WriteOutcome.Done done) {
+            execution.addRequest(done.response().consumed(), 0, 0);
+        }
+        return outcome;
+    }
+
+    /** How many items of this size the budget and the scan policy still pay for; at least 1. */
+    int affordableItems(long averageBytes, boolean consistent) {
+        if (averageBytes <= 0) {
+            return Integer.MAX_VALUE;
+        }
+        double budget = maxReadUnits <= 0
+                ? Double.MAX_VALUE
+                : maxReadUnits - execution.tally().consumed().readUnits();
+        double scans = gate == null ? Double.MAX_VALUE : gate.left();
+        // Where more is left than a page can have, the page needs no bound.
+        double left = Math.min(budget, scans < MOST_OF_A_PAGE ? scans : Double.MAX_VALUE);
+        return (int)
+                Math.max(1, Math.min(Integer.MAX_VALUE, left * AccessRead.bytesOfAUnit(consistent) / averageBytes));
+    }
+
+    boolean hasBudget() {
+        return maxReadUnits > 0;
+    }
+
+    /** The megabytes that each of several reduced pages at a time may evaluate under the scan policy; at least 1. */
+    int affordableMegabytes(int pages) {
+        double left = gate == null ? Double.MAX_VALUE : gate.left();
+        return (int) Math.max(1, Math.min(Reduction.MAX_MEGABYTES, left / MOST_OF_A_PAGE / pages));
+    }
+
+    private Page tallied(Page page) {
+        tally(page.consumed(), page.scannedCount(), page.count());
+        return page;
+    }
+
+    private void checkRead() {
+        execution.checkRunning();
+        if (gate != null) {
+            gate.checkLeft();
+        }
+    }
+
+    private void tally(Consumed consumed, long itemsRead, long itemsReturned) {
+        execution.addRequest(consumed, itemsRead, itemsReturned);
+        if (gate != null) {
+            gate.take(consumed.readUnits(), itemsRead, execution);
+        }
+        checkBudget();
+    }
+
+    private void checkBudget() {
+        if (maxReadUnits <= 0) {
+            return;
+        }
+        Execution.Tally tally = execution.tally();
+        if (tally.consumed().readUnits() > maxReadUnits) {
+            throw new QueryException(
+                    QueryErrorCode.BUDGET_EXCEEDED,
+                    String.format(
+                            Locale.ROOT,
+                            "the statement stopped at %.1f read units, over its budget of %.1f; it had sent %d requests,"
+                                    + " read %d items and got %d of them. A key condition or an index would make it"
+                                    + " cheaper; maxReadUnits or the hint BUDGET(units n) allows more",
+                            tally.consumed().readUnits(),
+                            maxReadUnits,
+                            tally.requests(),
+                            tally.itemsRead(),
+                            tally.itemsReturned()));
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.ScanCost;
+import io.partita.planner.model.plan.AccessHints;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What reading needs beside the plan: the store, who reads ahead, the arguments, the execution it is part of, and the
+ * scans of the statement.
+ *
+ * @param isOfWrite whether the reads find the rows of a write, and so must see every acknowledged write
+ * @param state belongs to the caller
+ */
+public record ReadContext(
+        ItemStore store,
+        Workers workers,
+        Arguments arguments,
+        Execution execution,
+        StatementScans scans,
+        boolean isOfWrite,
+        ReadState state) {
+
+    /** The context of a statement whose tables are as its plan has them. */
+    public ReadContext(ItemStore store, Workers workers, Arguments arguments, Execution execution) {
+        this(
+                store,
+                workers,
+                arguments,
+                execution,
+                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()),
+                false,
+                ReadState.CURRENT);
+    }
+
+    /** The same with other arguments. */
+    public ReadContext with(Arguments others) {
+        return new ReadContext(store, workers, others, execution, scans, isOfWrite, state);
+    }
+
+    /** The same in another state. */
+    public ReadContext in(ReadState other) {
+        return new ReadContext(store, workers, arguments, execution, scans, isOfWrite, other);
+    }
+
+    /** The same for an optimistic attempt, whose scans count from the start. */
+    ReadContext inAttempt(Snapshot attempt) {
+        return new ReadContext(
+                store, workers, arguments, execution, scans.afresh(), isOfWrite, ReadState.ofAttempt(attempt));
+    }
+
+    SessionOptions options() {
+        return execution.options();
+    }
+
+    /** Whether an access reads strongly consistently; global indexes cannot be read so. */
+    boolean isConsistent(TableAccess access, @Nullable IndexDefinition index) {
+        if (index != null && index.isGlobal()) {
+            return false;
+        }
+        return isOfWrite || asksForConsistency(access);
+    }
+
+    /** Whether a hint or the session asks for strongly consistent reads. */
+    boolean asksForConsistency(TableAccess access) {
+        Boolean hinted = access.consistent();
+        return hinted != null ? hinted : options().consistentReads();
+    }
+
+    /** The hint goes before the table's policy, and that before the session's. */
+    public SessionOptions.ScanPolicy scanPolicy(TableAccess access) {
+        return Objects.requireNonNullElse(access.hints().scanPolicy(), options().scanPolicy());
+    }
+
+    /** The share of the consumed units that the scan policy counts. Consistency that a write needs anyway does not lower the limit. */
+    double countedShare(TableAccess access) {
+        boolean paysDouble = isOfWrite
+                && !asksForConsistency(access)
+                && access.path().targets().stream()
+                        .anyMatch(target -> target.index() == null
+                                || !Branch.index(target.table(), target.index()).isGlobal());
+        return paysDouble ? 0.5 : 1;
+    }
+
+    /** What a scan of the table would cost instead of an access. */
+    public ScanCost scanOfTable(TableAccess access) {
+        SqlTable table = access.path().targets().get(0).table();
+        return scans.cost(new AccessPath.SegmentedScan(table, null, 0, false), asksForConsistency(access));
+    }
+
+    /** The store, under the budget that the hints or the session set. */
+    MeteredStore metered(TableAccess access, Demand demand) {
+        AccessHints hints = access.hints();
+        double budget =
+                hints.maxReadUnits() > 0 ? hints.maxReadUnits() : options().maxReadUnits();
+        if (options().work().isCostFixed()
+                && options().maxReadUnits() > 0
+                && budget > options().maxReadUnits()) {
+            throw new QueryException(
+                    QueryErrorCode.BUDGET_EXCEEDED, "a hint of this session cannot raise the budget (maxReadUnits)");
+        }
+        return new MeteredStore(store, execution, budget, ReadGate.of(access, demand, this), state);
+    }
+}

@@ -1,0 +1,24 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.planner.model.path.AccessPath.SegmentedScan;
+import io.partita.planner.model.plan.TableAccess;
+import java.util.OptionalLong;
+
+/** How many items all of a table or index has, where the store keeps that: no scan then, and nothing to refuse. */
+final class StoredCount {
+    private StoredCount() {}
+
+    /** The count; empty if only some items count, or they have to be read to know. */
+    static OptionalLong of(AccessRead read) {
+        TableAccess access = read.access();
+        if (!(access.path() instanceof SegmentedScan scan)
+                || scan.fetchesItems()
+                || access.hints().only() != null
+                || access.remainder() != null
+                || read.filter() != null) {
+            return OptionalLong.empty();
+        }
+        return read.store()
+                .count(scan.table().name(), scan.index(), read.isCurrent(scan.table(), ScanGate.index(scan)));
+    }
+}

@@ -1,0 +1,71 @@
+package io.partita.planner.execute.query.read;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessPath;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The items of the parts of a union. If the user may not read one of their keys, a scan of the table finds the remaining items. */
+final class UnitedItems implements Cursor<Item> {
+    private final AccessRead read;
+    private final AccessPath.Union union;
+    private Cursor<Item> items = Cursor.empty();
+
+    private UnitedItems(AccessRead read, AccessPath.Union union) {
+        this.read = read;
+        this.union = union;
+        try {
+            items = TableReader.openEach(read.access().parts(), read.context(), read.demand());
+        } catch (QueryException failure) {
+            scanIfDenied(failure);
+        }
+    }
+
+    /** Returns each item once. A part may stop at the demanded number, because its own items are distinct. */
+    static Cursor<Item> open(AccessRead read, AccessPath.Union union) {
+        List<AccessPath.Target> targets = union.targets();
+        return targets.isEmpty()
+                ? Cursor.empty()
+                : new DeduplicatedItems(
+                        new UnitedItems(read, union),
+                        targets.get(0).table().definition().key(),
+                        read.context().execution());
+    }
+
+    @Override
+    public @Nullable Item next() {
+        try {
+            return items.next();
+        } catch (QueryException failure) {
+            scanIfDenied(failure);
+            return items.next();
+        }
+    }
+
+    private void scanIfDenied(QueryException failure) {
+        if (!(failure.getCause() instanceof StoreException cause) || cause.code() != ErrorCode.ACCESS_DENIED) {
+            throw failure;
+        }
+        items.close();
+        try {
+            items = TableReader.open(read.access().by(union.scan()), read.context(), read.demand());
+        } catch (QueryException refusal) {
+            failure.addSuppressed(refusal);
+            throw failure;
+        }
+    }
+
+    @Override
+    public boolean isReady() {
+        return items.isReady();
+    }
+
+    @Override
+    public void close() {
+        items.close();
+    }
+}

@@ -1,0 +1,146 @@
+package io.partita.planner.execute.query.reduction;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.operator.grouping.PartialGroups;
+import io.partita.planner.execute.query.operator.tuples.Columns;
+import io.partita.planner.execute.query.operator.tuples.RowOrder;
+import io.partita.planner.execute.query.operator.tuples.TupleKey;
+import io.partita.planner.execute.query.reduction.PagePlan.Computing;
+import io.partita.planner.execute.query.reduction.PagePlan.DistinctRows;
+import io.partita.planner.execute.query.reduction.PagePlan.FirstRows;
+import io.partita.planner.execute.query.reduction.PagePlan.GroupStates;
+import io.partita.planner.execute.query.reduction.PagePlan.Keeping;
+import io.partita.planner.execute.query.spill.RowSorter;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.ItemRow;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a {@link PagePlan}. It takes items until they end or its result is large. For one thread. */
+final class PageRun {
+    /** Of rows that are returned as they come. */
+    private static final long MOST_ROW_BYTES = 1 << 20;
+
+    /** Of the heap, for rows and groups. A scan has several pages at a time, so a small heap takes less. */
+    private static final long MOST_HELD_BYTES =
+            Math.min(8 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    private static final int ITEMS_BETWEEN_CHECKS = 64;
+
+    private static final SessionOptions UNBOUNDED = SessionOptions.DEFAULT.withMaxIntermediateBytes(Long.MAX_VALUE);
+
+    private final Arguments arguments;
+    private final @Nullable ItemShape shape;
+    /** For each step its predicate or its columns. */
+    private final @Nullable Scalar[] predicates;
+
+    private final @Nullable Columns[] columns;
+    private final long[] counts;
+    /** Counts what the run holds. Like the page that it stands for, that is no part of the memory of the statement. */
+    private final Execution memory = Execution.of(UNBOUNDED);
+
+    private final List<Item> rows = new ArrayList<>();
+    private final Consumer<Row> summary;
+    private Runnable ending = () -> {};
+    private long rowBytes;
+
+    PageRun(PagePlan plan, Arguments arguments) {
+        this.arguments = arguments;
+        this.shape = plan.width() < 0 ? null : PageResult.shape(plan.width());
+        this.predicates = new Scalar[plan.steps().size()];
+        this.columns = new Columns[predicates.length];
+        this.counts = new long[predicates.length + 1];
+        for (int i = 0; i < predicates.length; i++) {
+            if (plan.steps().get(i) instanceof Computing computing) {
+                columns[i] = new Columns(computing.outputs(), arguments);
+            } else {
+                predicates[i] = ((Keeping) plan.steps().get(i)).predicate();
+            }
+        }
+        this.summary = summary(plan.summary());
+    }
+
+    private Consumer<Row> summary(PagePlan.Summary wanted) {
+        MemoryBound bound = new MemoryBound(memory, "for a page", "turn off pushDown");
+        if (wanted instanceof GroupStates states) {
+            PartialGroups groups = new PartialGroups(states.keys(), states.calls(), arguments, memory);
+            ending = () -> groups.states().forEach(state -> rows.add(item(state)));
+            return groups::add;
+        } else if (wanted instanceof FirstRows first) {
+            RowOrder order = new RowOrder(first.terms());
+            RowSorter sorter = new RowSorter(order, first.count(), bound);
+            ending = () ->
+                    Stream.generate(sorter::next).takeWhile(Objects::nonNull).forEach(this::emit);
+            return row -> sorter.add(order.keys(row, arguments), row);
+        } else if (wanted instanceof DistinctRows) {
+            Set<TupleKey> seen = new HashSet<>();
+            return row -> {
+                TupleKey key = TupleKey.of((Tuple) row);
+                if (seen.add(key)) {
+                    bound.add(key.heapBytes());
+                    emit(row);
+                }
+            };
+        }
+        return row -> {
+            bound.add(row instanceof Tuple ? HeapSize.of(row) : 0);
+            emit(row);
+        };
+    }
+
+    private void emit(Row row) {
+        Item item = item(row);
+        rowBytes += item.sizeBytes() + 1;
+        rows.add(item);
+    }
+
+    private Item item(Row row) {
+        return shape == null ? ((ItemRow) row).item() : new ShapedItem(shape, ((Tuple) row).values());
+    }
+
+    /** @param mayGoOn is asked now and then */
+    PageResult run(Iterator<Item> items, BooleanSupplier mayGoOn) {
+        while (items.hasNext()) {
+            add(new ItemRow(items.next()));
+            if (rowBytes >= MOST_ROW_BYTES
+                    || memory.held() >= MOST_HELD_BYTES
+                    || (counts[0] % ITEMS_BETWEEN_CHECKS == 0 && !mayGoOn.getAsBoolean())) {
+                break;
+            }
+        }
+        ending.run();
+        return new PageResult(LongStream.of(counts).boxed().toList(), rows);
+    }
+
+    private void add(Row item) {
+        Row row = item;
+        counts[0]++;
+        for (int i = 0; i < columns.length; i++) {
+            if (columns[i] != null) {
+                row = columns[i].of(row);
+            } else if (!predicates[i].isTrue(row, arguments)) {
+                return;
+            }
+            counts[i + 1]++;
+        }
+        summary.accept(row);
+    }
+}

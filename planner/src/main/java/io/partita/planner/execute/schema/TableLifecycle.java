@@ -1,0 +1,190 @@
+package io.partita.planner.execute.schema;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.parser.syntax.Statement.Dependents;
+import io.partita.planner.execute.schema.change.TableChanges;
+import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.catalog.ViewTable;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Creates and drops a table together with what depends on it: its sequence and its views. */
+final class TableLifecycle {
+    private final ItemStore store;
+    private final SqlCatalog catalog;
+
+    private final TableChanges changes;
+
+    TableLifecycle(ItemStore store, SqlCatalog catalog, TableChanges changes) {
+        this.store = store;
+        this.catalog = catalog;
+        this.changes = changes;
+    }
+
+    /**
+     * The sequence comes first, so that no client sees the table without it.
+     *
+     * @param rows null for none
+     */
+    void create(Plan.CreatingTable plan, @Nullable Supplier<RowSource> rows) {
+        String name = plan.definition().name();
+        String sequence = plan.sequence() == null ? null : catalog.sequences().createUnderFreeName(plan.sequence());
+        try {
+            changes.create(sequence == null ? plan.definition() : withSequence(plan.definition(), sequence), rows);
+        } catch (StoreException failure) {
+            boolean exists = failure.code() == ErrorCode.RESOURCE_IN_USE;
+            // After other failures the table may have been created, and then needs its sequence.
+            if (exists || failure.code() == ErrorCode.VALIDATION) {
+                dropIfUnused(sequence, name);
+            }
+            if (!exists) {
+                throw QueryException.of(failure);
+            } else if (!plan.ifNotExists()) {
+                throw QueryException.of(
+                        QueryErrorCode.DUPLICATE_TABLE, "there is a table \"" + name + "\" already", failure);
+            }
+            return;
+        } finally {
+            catalog.invalidate(name);
+        }
+        String expiry = plan.timeToLive().attribute();
+        if (expiry != null) {
+            complete(
+                    name,
+                    "time to live",
+                    () -> store.updateTable(new TableUpdate.SwitchTimeToLive(name, expiry, true)));
+        }
+        if (plan.recoveryDays() > 0) {
+            complete(name, "point-in-time recovery", () -> store.backups().keepHistory(name, plan.recoveryDays()));
+        }
+    }
+
+    /** The protocol takes a further request for some options. If that fails, the table is dropped again, so that the statement can be repeated. */
+    private void complete(String table, String option, Runnable request) {
+        try {
+            request.run();
+        } catch (StoreException failure) {
+            QueryException refusal = QueryException.of(failure);
+            try {
+                discard(table);
+            } catch (QueryException kept) {
+                throw QueryException.of(
+                        refusal.code(),
+                        "table \"" + table + "\" was created without its " + option + ": " + refusal.getMessage()
+                                + "; set it with ALTER TABLE",
+                        failure);
+            }
+            throw refusal;
+        }
+    }
+
+    /** Drops the table of a statement that has failed. */
+    void discard(String table) {
+        drop(new Plan.DroppingTable(table, true, Dependents.IGNORE, List.of()), view -> List.of());
+    }
+
+    /** Drops the new sequence of a definition that has failed, unless its table has it or may yet get it. */
+    void dropIfUnused(@Nullable String sequence, String table) {
+        if (sequence != null
+                && !sequence.equals(sequenceOf(table))
+                && !(catalog.hasTable(table) && catalog.table(table).rules().change() != null)) {
+            catalog.sequences().drop(sequence);
+        }
+    }
+
+    static TableDefinition withSequence(TableDefinition table, String sequence) {
+        List<ColumnDefinition> columns = new ArrayList<>(table.columns());
+        columns.replaceAll(column -> column.byDefault() instanceof ColumnDefault.Identity identity
+                ? column.withDefault(new ColumnDefault.Identity(identity.always(), sequence))
+                : column);
+        return table.withSchema(new TableSchema(columns, table.schema().options(), table.comment(), table.rules()));
+    }
+
+    /** The sequence that the table has now, or null. */
+    private @Nullable String sequenceOf(String table) {
+        catalog.invalidate(table);
+        return cachedSequenceOf(table);
+    }
+
+    private @Nullable String cachedSequenceOf(String table) {
+        IdentityColumn column = catalog.hasTable(table)
+                ? IdentityColumn.of(catalog.table(table).description().definition())
+                : null;
+        return column == null ? null : column.sequence();
+    }
+
+    void drop(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
+        String sequence = sequenceOf(plan.table());
+        boolean isOfSource = sequence != null
+                && RestoreMark.in(catalog.table(plan.table()).definition().rules()) != null;
+        List<String> owned = catalog.hasTable(plan.table())
+                ? catalog.table(plan.table()).rules().sequences()
+                : List.of();
+        List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
+                ? List.of()
+                : catalog.views().values().stream()
+                        .filter(view -> tablesOf.apply(view).contains(plan.table()))
+                        .map(View::name)
+                        .toList();
+        if (plan.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the view \"" + views.get(0) + "\" reads the table \"" + plan.table()
+                            + "\"; CASCADE drops its views too");
+        }
+        try {
+            changes.drop(plan.table(), plan.followers());
+            views.forEach(view -> ViewTable.delete(store, view));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                throw QueryException.of(failure);
+            } else if (!plan.ifExists()) {
+                throw QueryException.of(
+                        QueryErrorCode.UNKNOWN_TABLE, "there is no table \"" + plan.table() + "\"", failure);
+            }
+            return;
+        } finally {
+            catalog.invalidate(plan.table());
+        }
+        catalog.samples().discard(plan.table());
+        owned.forEach(catalog.sequences()::drop);
+        if (sequence != null && !isOfSource && !isShared(sequence)) {
+            catalog.sequences().drop(sequence);
+        }
+    }
+
+    /** A table that release 0.3.0 has restored over the protocol draws from the sequence of its source. */
+    private boolean isShared(String sequence) {
+        return store.capabilities().tableChanges()
+                && catalog.tableNames().stream().anyMatch(other -> draws(other, sequence));
+    }
+
+    /** Only a table that does so in the cache is described again. */
+    private boolean draws(String table, String sequence) {
+        try {
+            return sequence.equals(cachedSequenceOf(table)) && sequence.equals(sequenceOf(table));
+        } catch (QueryException failure) {
+            if (failure.getCause() instanceof StoreException cause && cause.code() == ErrorCode.ACCESS_DENIED) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+}

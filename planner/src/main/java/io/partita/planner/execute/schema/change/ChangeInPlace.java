@@ -1,0 +1,315 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.gate.UniqueIndexes;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.execute.write.constraint.Guards;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.AddedIndex;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.CapacityPlan;
+import io.partita.planner.model.plan.RowRewrite;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A change after which the rows have the same keys. For one execution. */
+final class ChangeInPlace {
+    private final ChangeContext context;
+    private final Settling settling;
+    private final Completion completion;
+    private final SqlTable before;
+    private final SqlTable target;
+    private final RowRewrite rewrite;
+    private final RowConversion conversion;
+    private final List<TableConstraint> built;
+    private final List<String> staged;
+    private final List<String> added;
+    private final boolean hadGuards;
+    private final boolean keepsGuards;
+    private boolean hasWritten;
+
+    /** @param repairs whether hidden attributes are computed again although their columns stay */
+    ChangeInPlace(
+            ChangeContext context,
+            Settling settling,
+            SqlTable before,
+            TableDefinition after,
+            RowRewrite rewrite,
+            boolean repairs) {
+        this.context = context;
+        this.settling = settling;
+        this.completion = settling.completion();
+        this.before = before;
+        this.rewrite = rewrite;
+        Instant created = before.description().created();
+        this.hadGuards =
+                before.rules().guards() != null && before.rules().guards().owner() == created.toEpochMilli();
+        boolean replacesGuards = outdatesLookups(before, after);
+        this.keepsGuards = hadGuards && !replacesGuards;
+        this.target = context.imagine(
+                after.withSchema(context.withGuardTable(
+                                TableRules.of(after.schema()), after.name(), created.toEpochMilli(), keepsGuards)
+                        .in(after.schema())),
+                created);
+        this.conversion = new RowConversion(rewrite, target, context);
+        this.built = withOtherIds(target, replacesGuards ? TableRules.NONE : before.rules());
+        Map<Boolean, List<String>> hidden = target.rules().packed().keySet().stream()
+                .filter(attribute -> !after.key().contains(attribute))
+                .sorted()
+                .collect(Collectors.partitioningBy(before.rules().packed()::containsKey));
+        this.added = hidden.get(false);
+        this.staged = Stream.concat(
+                        conversion.individual(),
+                        repairs || !rewrite.computed().isEmpty() || replaceGuards(hidden.get(true))
+                                ? Stream.concat(
+                                        hidden.get(true).stream(),
+                                        target.rules().declarations().generated().keySet().stream())
+                                : Stream.empty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Whether other clients may have plans that look up guards which will no longer be kept for them. A read has no schema version, so
+     * the table gets a new guard table, and those plans fail instead of missing rows.
+     */
+    private static boolean outdatesLookups(SqlTable before, TableDefinition after) {
+        List<TableConstraint> kept = TableRules.of(after.schema()).constraints();
+        return before.unindexedUniques().stream()
+                .anyMatch(unique -> !after.name().equals(before.name())
+                        || kept.stream().noneMatch(each -> unique.equals(each.with(unique.name(), each.id()))));
+    }
+
+    /** Whether an index of such attributes begins to stand for guards. An SDK's write to release 0.3.0 may have left them wrong. */
+    private boolean replaceGuards(List<String> hidden) {
+        TableDefinition former = before.definition();
+        return target.definition().indexes().stream()
+                .filter(index -> hidden.stream().anyMatch(index.key()::contains))
+                .anyMatch(index -> {
+                    List<AttributeValue> served =
+                            former.indexes().contains(index) ? UniqueIndexes.servedBy(former, index) : List.of();
+                    return !served.containsAll(UniqueIndexes.servedBy(target.definition(), index));
+                });
+    }
+
+    /** The constraints of one table whose guards another one does not have. */
+    private static List<TableConstraint> withOtherIds(SqlTable table, TableRules other) {
+        Set<Integer> ids = other.constraints().stream().map(TableConstraint::id).collect(Collectors.toSet());
+        return table.rules().constraints().stream()
+                .filter(constraint -> constraint.id() != TableConstraint.NO_GUARDS && !ids.contains(constraint.id()))
+                .toList();
+    }
+
+    private boolean readsRows() {
+        return rewrite.dependsOnRows() || !built.isEmpty() || !added.isEmpty() || !staged.isEmpty();
+    }
+
+    /**
+     * Makes the change.
+     *
+     * @param capacity what the statement asks for its new indexes, by name
+     * @param violations receives each broken constraint; it throws to take the change back
+     * @return the indexes that are yet to be added
+     */
+    List<IndexDefinition> run(
+            List<PendingChange.Follower> followers,
+            Map<String, CapacityPlan> capacity,
+            Runnable whenHeld,
+            BiConsumer<String, QueryException> violations) {
+        Steps steps = committed(followers, capacity);
+        // A view that is created meanwhile would miss the new name unless the table is held.
+        boolean isRenamed = !target.name().equals(before.name());
+        boolean isRecordAlone = !readsRows()
+                && !isRenamed
+                && !steps.changeRows()
+                && steps.addedIndexes().isEmpty()
+                && !steps.announces()
+                && followers.isEmpty()
+                && !steps.sweeps()
+                && steps.discarded().isEmpty()
+                && RelatedTables.parents(before.rules(), before.name())
+                        .equals(RelatedTables.parents(target.rules(), target.name()));
+        if (isRecordAlone) {
+            alterRecord(steps);
+        } else {
+            // Other clients of a document table go on writing while it only gets defaults.
+            boolean isExclusive = (before.isSqlTable()
+                            || isRenamed
+                            || readsRows()
+                            || !before.definition().rules().isEmpty())
+                    && (!target.definition().rules().isEmpty()
+                            || context.catalog().keepsRules(before));
+            ChangeLease lease = new ChangeLease(context, before, isExclusive);
+            new ChangeOutcome(settling).run(lease, target.name(), () -> {
+                prepare(lease, steps, whenHeld, violations);
+                lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
+                completion.complete(lease);
+            });
+        }
+        return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
+    }
+
+    /** Switches and plain indexes need no permission for the schema. */
+    private void alterRecord(Steps steps) {
+        for (String index : steps.droppedIndexes()) {
+            new IndexWork(context, before.fence()).drop(before.name(), index);
+        }
+        if (!steps.schema().equals(before.definition().schema())) {
+            context.alter(before, target.name(), steps.schema());
+        }
+    }
+
+    /** An index that replaces another one is a step, so that an interruption does not lose it. */
+    private Steps committed(List<PendingChange.Follower> followers, Map<String, CapacityPlan> capacity) {
+        List<String> dropped = IndexWork.missing(before.definition(), target.definition()).stream()
+                .map(IndexDefinition::name)
+                .toList();
+        boolean dropsGuards = hadGuards && (!keepsGuards || target.rules().guards() == null);
+        boolean announces = (!target.name().equals(before.name())
+                        || target.rules().version() > before.rules().version())
+                && !RelatedTables.parents(target.rules(), target.name()).isEmpty();
+        return new Steps(
+                true,
+                false,
+                dropped,
+                staged,
+                conversion.constants(),
+                rewrite.removed().stream().sorted().toList(),
+                dropped.isEmpty() ? List.of() : addedIndexes(capacity),
+                announces,
+                followers,
+                keepsGuards
+                        && !dropsGuards
+                        && !withOtherIds(before, target.rules()).isEmpty(),
+                dropsGuards ? List.of(before.rules().guards().name()) : List.of(),
+                target.definition().schema());
+    }
+
+    private List<AddedIndex> addedIndexes(Map<String, CapacityPlan> asked) {
+        List<IndexDefinition> indexes = IndexWork.missing(target.definition(), before.definition());
+        if (indexes.isEmpty()) {
+            return List.of();
+        }
+        TableDefinition former = context.catalog()
+                .withCapacity(context.store().describeKeys(before.name()).definition());
+        return indexes.stream()
+                .map(index -> asked.getOrDefault(index.name(), inherited(index, former))
+                        .forIndex(index))
+                .toList();
+    }
+
+    /** An index that is built again keeps its capacity, also under another name. */
+    private CapacityPlan inherited(IndexDefinition index, TableDefinition former) {
+        return former.index(index.name())
+                .or(() -> IndexWork.missing(before.definition(), target.definition()).stream()
+                        .filter(dropped -> dropped.key().equals(index.key()))
+                        .findFirst())
+                .map(replaced -> CapacityPlan.ofIndex(former, replaced.name(), index.name()))
+                .orElse(CapacityPlan.NONE);
+    }
+
+    private Steps undoing(boolean hasRows) {
+        List<String> written = Stream.concat(staged.stream().map(StagedRows::attribute), added.stream())
+                .filter(attribute -> hasRows)
+                .toList();
+        return Steps.undoing(
+                written,
+                keepsGuards && !built.isEmpty(),
+                keepsGuards || target.rules().guards() == null
+                        ? List.of()
+                        : List.of(target.rules().guards().name()),
+                before.definition().schema());
+    }
+
+    private void prepare(
+            ChangeLease lease, Steps steps, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
+        lease.hold(undoing(true));
+        try {
+            IndexWork.requireSame(before, lease.table());
+            whenHeld.run();
+            if (!keepsGuards && target.rules().guards() != null) {
+                context.createIfAbsent(
+                        lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
+            }
+            Set<String> parents = RelatedTables.parents(target.rules(), target.name());
+            parents.removeIf(parent -> !steps.announces()
+                    && before.rules().all(TableConstraint.ForeignKey.class).stream()
+                            .anyMatch(key -> key.parent().equals(parent))
+                    && built.stream()
+                            .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
+                                    && key.parent().equals(parent)));
+            completion.related().announce(lease, target.name(), target.rules(), parents);
+            if (readsRows()) {
+                RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
+                context.forEachPage(before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));
+                audit.checkParents(
+                        before, row -> StagedRows.finishing(row, steps).applyTo(row));
+                conversion.finish();
+            }
+        } catch (QueryException | StoreException failure) {
+            completion.undo(lease, () -> undoing(hasWritten), failure);
+            throw failure;
+        }
+    }
+
+    private void stage(ChangeLease lease, List<Item> rows, RowAudit audit) {
+        IdentityHashMap<Item, Item> converted = new IdentityHashMap<>();
+        rows.forEach(row -> converted.put(row, conversion.convert(row)));
+        audit.accept(rows.stream().map(converted::get).toList());
+        context.send(lease, held -> {
+            List<WriteRequest> writes = StagedRows.writes(held, rows, row -> staging(row, converted.get(row)));
+            if (!writes.isEmpty() && !lease.isStored() && !context.catalog().isOnPartita()) {
+                throw new StoreException(
+                        ErrorCode.ACCESS_DENIED,
+                        "this change rewrites the rows of \"" + before.name()
+                                + "\", and would lose the writes that other clients make meanwhile; allow dynamodb:GetItem, PutItem and UpdateItem of "
+                                + SystemTable.SCHEMAS.tableName() + ", or add a column and fill it with UPDATE");
+            }
+            hasWritten |= !writes.isEmpty();
+            return writes;
+        });
+    }
+
+    /** No statement reads a new hidden attribute yet, so that is written in its place. */
+    private Update staging(Item row, Item converted) {
+        List<Update.Action> actions = new ArrayList<>();
+        for (String attribute : staged) {
+            AttributeValue value = converted.get(attribute);
+            if (!Objects.equals(value, row.get(attribute)) && (Truth.isKnown(value) || row.get(attribute) != null)) {
+                actions.add(new Update.SetTo(
+                        Path.of(StagedRows.attribute(attribute)),
+                        new Update.Constant(value == null ? AttributeValue.nullValue() : value)));
+            } else if (row.get(StagedRows.attribute(attribute)) != null) {
+                // It is left from a change that was taken back.
+                actions.add(new Update.Remove(Path.of(StagedRows.attribute(attribute))));
+            }
+        }
+        added.stream()
+                .filter(attribute -> converted.get(attribute) != null)
+                .forEach(attribute -> actions.add(
+                        new Update.SetTo(Path.of(attribute), new Update.Constant(converted.get(attribute)))));
+        return new Update(actions);
+    }
+}

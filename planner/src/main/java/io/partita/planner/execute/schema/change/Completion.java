@@ -1,0 +1,131 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.write.constraint.Guards;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.AddedIndex;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.CapacityPlan;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Takes the steps of a pending change, which finish it or take it back. */
+record Completion(ChangeContext context, RelatedTables related) {
+
+    void complete(ChangeLease lease) {
+        complete(lease, lease.steps(), false);
+    }
+
+    /** @param commits whether the record keeps steps that take the change back until its last write, which then commits it */
+    void complete(ChangeLease lease, Steps steps, boolean commits) {
+        String name = lease.table().name();
+        TableRules rules = TableRules.of(steps.schema());
+        boolean isDropped = steps.discarded().contains(name);
+        if (steps.truncates()) {
+            new Truncation(context, lease).truncate(name);
+            emptyGuards(lease, rules);
+        }
+        steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
+        if (steps.changeRows()) {
+            context.forEachPage(
+                    lease.table(),
+                    "rewriting " + name,
+                    lease,
+                    rows -> context.send(
+                            lease, held -> StagedRows.writes(held, rows, row -> StagedRows.finishing(row, steps))));
+        }
+        if (!isDropped || !steps.announces()) {
+            relate(lease, steps, isDropped ? Set.of() : RelatedTables.parents(rules, name));
+        }
+        TableSchema schema = rules.guards() == null || isDropped
+                ? steps.schema()
+                : withGuards(lease, rules).in(steps.schema());
+        // A query that misses its guard table has to find the new schema.
+        boolean dropsReadGuards = !isDropped
+                && !commits
+                && !lease.table().unindexedUniques().isEmpty()
+                && steps.discarded().contains(lease.table().rules().guards().name());
+        if (!steps.addedIndexes().isEmpty() || dropsReadGuards) {
+            lease.hold(steps.onlyIndexes(schema), name, schema);
+            steps.addedIndexes().forEach(index -> add(lease, name, index));
+        }
+        steps.discarded().forEach(table -> context.dropIfExists(lease, table));
+        if (isDropped) {
+            lease.forget();
+        } else {
+            lease.end(schema, commits);
+        }
+    }
+
+    private void add(ChangeLease lease, String table, AddedIndex index) {
+        CapacityPlan capacity =
+                CapacityPlan.of(index, lease.table().definition().settings());
+        if (!new IndexWork(context, lease).add(table, index.definition(), capacity)) {
+            // The former owner has begun the index, and may have stopped before it set up auto scaling.
+            capacity.scalings(table).forEach(context.store()::updateTable);
+        }
+    }
+
+    void emptyGuards(ChangeLease lease, TableRules rules) {
+        if (rules.guards() != null && context.describe(rules.guards().name()) != null) {
+            new Truncation(context, lease).truncate(rules.guards().name());
+        }
+    }
+
+    private void relate(ChangeLease lease, Steps steps, Set<String> parents) {
+        String name = lease.table().name();
+        Set<String> former = RelatedTables.parents(lease.table().rules(), name);
+        former.removeAll(parents);
+        related.withdraw(lease, name, former);
+        related.announce(lease, name, TableRules.of(steps.schema()), steps.announces() ? parents : Set.of());
+        related.follow(lease, steps.followers());
+    }
+
+    /** A new or moved table makes its guards its own. */
+    private TableRules withGuards(ChangeLease lease, TableRules rules) {
+        String name = rules.guards().name();
+        SqlTable guards = lease.steps().sweeps() ? context.describe(name) : null;
+        if (guards != null) {
+            Predicate<Item> isLive = Guards.belongingTo(rules.constraints());
+            context.forEachPage(
+                    guards,
+                    "removing guards of " + lease.table().name(),
+                    lease,
+                    items -> context.send(
+                            lease,
+                            items.stream()
+                                    .filter(isLive.negate())
+                                    .<WriteRequest>map(item -> new WriteRequest.Delete(
+                                            name, KeyValues.of(Guards.KEY, item), WriteOptions.DEFAULT))
+                                    .toList()));
+        }
+        if (rules.guards().owner() != TableRules.GuardTable.NO_OWNER) {
+            return rules;
+        }
+        context.createIfAbsent(lease, TableDefinition.of(name, Guards.KEY));
+        return rules.withGuards(new TableRules.GuardTable(
+                name, lease.table().description().created().toEpochMilli()));
+    }
+
+    /** Takes a change back after it has failed before its commit. If that fails too, the next writer of the table does it. */
+    void undo(ChangeLease lease, Supplier<Steps> steps, RuntimeException cause) {
+        if (lease.isLost() || lease.stage() != ChangeLease.Stage.PREPARING) {
+            return;
+        }
+        try {
+            lease.hold(steps.get());
+            complete(lease);
+        } catch (QueryException | StoreException failure) {
+            cause.addSuppressed(failure);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.Fence;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange.Follower;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableRules;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Changes the records of the tables at the other ends of foreign keys. Each change can be made a second time. */
+record RelatedTables(ChangeContext context, Settling settling) {
+
+    /** The other tables that some rules refer to. */
+    static Set<String> parents(TableRules rules, String own) {
+        return rules.all(ForeignKey.class).stream()
+                .map(ForeignKey::parent)
+                .filter(parent -> !parent.equals(own))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Tells parents of a child. That outdates the plans of all their writers, which then wait for the child's change. */
+    void announce(ChangeLease lease, String child, TableRules ofChild, Set<String> parents) {
+        Duration delay = Duration.ZERO;
+        for (String parent : parents) {
+            Duration ofParent = change(lease, parent, rules -> {
+                TableRules living = rules;
+                for (String other : rules.referrers()) {
+                    living = other.equals(child) || exists(other) ? living : living.notReferredToBy(other);
+                }
+                return living.referredToBy(child, ofChild);
+            });
+            delay = Collections.max(List.of(delay, ofParent));
+        }
+        raiseAncestors(lease, ofChild.version(), parents, new HashSet<>(Set.of(child)));
+        lease.outlast(delay);
+    }
+
+    /** A parent whose rules have got a later version passes that on to its own parents. */
+    private void raiseAncestors(ChangeLease lease, int version, Set<String> tables, Set<String> met) {
+        for (String name : version == TableRules.NONE.version() ? Set.<String>of() : tables) {
+            SqlTable table = met.add(name) ? context.describe(name) : null;
+            if (table != null) {
+                Set<String> parents = parents(table.rules(), name);
+                parents.removeAll(met);
+                parents.removeIf(parent -> Optional.ofNullable(context.describe(parent))
+                        .filter(found -> found.rules().version() < version)
+                        .isEmpty());
+                parents.forEach(parent -> change(lease, parent, rules -> rules.referredToBy(name, table.rules())));
+                raiseAncestors(lease, version, parents, met);
+            }
+        }
+    }
+
+    private boolean exists(String table) {
+        return context.describe(table) != null || context.describe(SystemTable.NEXT + table) != null;
+    }
+
+    void withdraw(Fence fence, String child, Set<String> parents) {
+        parents.forEach(parent -> change(fence, parent, rules -> rules.notReferredToBy(child)));
+    }
+
+    void follow(Fence fence, List<Follower> followers) {
+        for (Follower follower : followers) {
+            change(
+                    fence,
+                    follower.table(),
+                    rules -> rules.withConstraints(
+                            rules.constraints().stream()
+                                    .flatMap(constraint -> !(constraint instanceof ForeignKey key)
+                                                    || !key.name().equals(follower.constraint())
+                                            ? Stream.of(constraint)
+                                            : follower.parent() == null
+                                                    ? Stream.empty()
+                                                    : Stream.<TableConstraint>of(
+                                                            key.to(follower.parent(), follower.referenced())))
+                                    .toList(),
+                            rules.lastId()));
+        }
+    }
+
+    /** Returns for how long other clients may go on writing by the former rules. */
+    private Duration change(Fence fence, String name, UnaryOperator<TableRules> change) {
+        return SchemaAttempts.repeat(() -> {
+            SqlTable table = settling.idle(name, true);
+            TableRules rules = table == null
+                    ? TableRules.NONE
+                    : TableRules.of(table.definition().schema());
+            TableRules changed = table == null ? rules : change.apply(rules);
+            return changed.equals(rules)
+                    ? Duration.ZERO
+                    : fence.around(() -> context.alter(
+                                    table, name, changed.in(table.definition().schema())))
+                            .schemaStatus()
+                            .fence()
+                            .delay();
+        });
+    }
+}

@@ -1,0 +1,224 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.write.constraint.ConstraintErrors;
+import io.partita.planner.execute.write.constraint.Guards;
+import io.partita.planner.execute.write.constraint.Reference;
+import io.partita.planner.execute.write.constraint.UniqueKey;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.execute.write.transaction.StoredItems;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.RowRewrite;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the existing rows of a table against constraints, and writes the guards and links that these lack. For one thread. */
+final class RowAudit {
+    private final ChangeContext context;
+    private final ChangeLease lease;
+    private final SqlTable target;
+    private final List<TableConstraint> built;
+    private final RowRewrite rewrite;
+    private final BiConsumer<String, QueryException> violations;
+
+    /**
+     * @param target the table as it is going to be
+     * @param built the constraints that have no items in its guard table yet
+     * @param violations receives each broken constraint of those that the rewrite checks, by name
+     */
+    RowAudit(
+            ChangeContext context,
+            ChangeLease lease,
+            SqlTable target,
+            List<TableConstraint> built,
+            RowRewrite rewrite,
+            BiConsumer<String, QueryException> violations) {
+        this.context = context;
+        this.lease = lease;
+        this.target = target;
+        this.built = built;
+        this.rewrite = rewrite;
+        this.violations = (name, violation) -> {
+            if (rewrite.checked().contains(name) || rewrite.required().contains(name)) {
+                violations.accept(name, violation);
+            }
+        };
+    }
+
+    /** Takes rows as they are going to be. */
+    void accept(List<Item> rows) {
+        rows.forEach(this::check);
+        for (TableConstraint constraint : built) {
+            if (constraint instanceof TableConstraint.Unique) {
+                guard(constraint, rows);
+            } else if (constraint instanceof ForeignKey key && key.hasLinks()) {
+                link(reference(key), rows);
+            }
+        }
+    }
+
+    private void check(Item row) {
+        for (String column : rewrite.required()) {
+            if (!Truth.isKnown(row.get(column))) {
+                String where =
+                        target.primaryKey().isEmpty() || target.primaryKey().contains(column)
+                                ? "a row"
+                                : "the row with "
+                                        + target.primaryKey().stream()
+                                                .map(name -> name + " = " + ScalarText.of(row.get(name)))
+                                                .collect(Collectors.joining(", "));
+                violations.accept(
+                        column,
+                        new QueryException(
+                                QueryErrorCode.NULL_KEY,
+                                "column \"" + column + "\" of table \"" + target.name() + "\" is NULL in " + where
+                                        + "; fill it first, or give a new column a DEFAULT"));
+            }
+        }
+        for (String name : target.rowRules().checks().keySet()) {
+            QueryException violation = rewrite.checked().contains(name)
+                    ? target.rowRules().violation(name, row, context.reads().arguments())
+                    : null;
+            if (violation != null) {
+                violations.accept(name, violation);
+            }
+        }
+    }
+
+    private PrimaryKey key(Item row) {
+        return KeyValues.of(target.definition().key(), row);
+    }
+
+    private void guard(TableConstraint constraint, List<Item> rows) {
+        KeyParts parts = target.rowRules().uniques().get(constraint.name());
+        List<Item> valued =
+                rows.stream().filter(row -> parts.known(row) != null).toList();
+        List<@Nullable StoreException> refusals = context.send(
+                lease,
+                valued.stream()
+                        .map(row -> Guards.put(
+                                Guards.of(target).guard(constraint, parts.known(row)), key(row), 0, Guards.ifAbsent()))
+                        .toList());
+        Set<WriteRequest> sharing = new LinkedHashSet<>();
+        for (int i = 0; i < valued.size(); i++) {
+            StoreException taken = refusals.get(i);
+            if (taken != null
+                    && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))) {
+                violations.accept(
+                        constraint.name(), ConstraintErrors.duplicate(target, constraint.name(), parts, valued.get(i)));
+                ItemId guard = Guards.of(target).guard(constraint, parts.known(valued.get(i)));
+                PrimaryKey row = key(valued.get(i));
+                sharing.add(Guards.share(guard, 0));
+                sharing.add(Guards.put(Guards.link(guard, row), row, 0, WriteOptions.DEFAULT));
+            }
+        }
+        if (!sharing.isEmpty()) {
+            context.send(lease, List.copyOf(sharing));
+        }
+    }
+
+    private void link(Reference reference, List<Item> rows) {
+        context.send(
+                lease,
+                rows.stream()
+                        .filter(row -> reference.valuesOfChild(row) != null)
+                        .map(row -> Guards.put(
+                                Guards.of(target).link(reference.key(), reference.valuesOfChild(row), key(row)),
+                                key(row),
+                                0,
+                                WriteOptions.DEFAULT))
+                        .toList());
+    }
+
+    private Reference reference(ForeignKey key) {
+        return Reference.of(
+                target,
+                key,
+                key.parent().equals(target.name()) ? target : context.catalog().table(key.parent()));
+    }
+
+    /**
+     * Looks for the parents of all rows, which may be rows of the same table. It also looks for times that a key has in two spellings.
+     *
+     * @param stored the table that has the rows now
+     * @param finished makes one of its items what it is going to be
+     */
+    void checkParents(SqlTable stored, UnaryOperator<Item> finished) {
+        List<Reference> references = target.rules().all(ForeignKey.class).stream()
+                .filter(key -> rewrite.checked().contains(key.name()))
+                .map(this::reference)
+                .toList();
+        List<UniqueKey> timeKeys = Stream.concat(Stream.of(UniqueKey.primary(target)), UniqueKey.guarded(target))
+                .filter(key -> !key.times().isEmpty() && rewrite.checked().contains(key.name()))
+                .toList();
+        if (references.isEmpty() && timeKeys.isEmpty()) {
+            return;
+        }
+        Arguments arguments = context.reads().arguments();
+        UnaryOperator<ItemId> place = id -> id.table().equals(target.name()) ? new ItemId(stored.name(), id.key()) : id;
+        context.forEachPage(stored, "checking the keys of " + target.name(), lease, page -> {
+            StoredItems parents = new StoredItems(context.store());
+            Function<ItemId, @Nullable Item> reader = id -> {
+                Item item = parents.peek(place.apply(id));
+                return item != null && id.table().equals(target.name()) ? finished.apply(item) : item;
+            };
+            for (UniqueKey key : timeKeys) {
+                List<Item> rows = page.stream().map(finished).toList();
+                fetch(
+                        parents,
+                        key.schema(),
+                        rows.stream()
+                                .flatMap(row -> key.otherPlaces(row, arguments).stream())
+                                .map(place));
+                rows.stream()
+                        .filter(row -> key.isSpeltOtherwise(row, reader, arguments))
+                        .forEach(row -> violations.accept(key.name(), key.duplicate(row)));
+            }
+            for (Reference reference : references) {
+                List<Item> children = page.stream()
+                        .map(finished)
+                        .filter(row -> reference.valuesOfChild(row) != null)
+                        .toList();
+                fetch(
+                        parents,
+                        reference.firstKey(),
+                        children.stream()
+                                .map(reference::firstRead)
+                                .filter(Objects::nonNull)
+                                .map(place));
+                children.stream()
+                        .filter(row -> reference.findParent(row, reader, arguments) == null)
+                        .forEach(row ->
+                                violations.accept(reference.key().name(), ConstraintErrors.orphan(reference, row)));
+            }
+        });
+    }
+
+    private static void fetch(StoredItems items, KeySchema schema, Stream<ItemId> ids) {
+        ids.distinct()
+                .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
+                .forEach((table, keys) -> items.fetch(table, schema, keys));
+    }
+}

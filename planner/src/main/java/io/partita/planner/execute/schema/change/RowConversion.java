@@ -1,0 +1,133 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.write.IdentityValues;
+import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.SequenceFunction;
+import io.partita.planner.model.catalog.Sequences;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.ColumnRule;
+import io.partita.planner.model.column.ColumnRules;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarText;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.RowRewrite;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Makes a row of a table what it is after a change. For one thread. */
+final class RowConversion {
+    private final RowRewrite rewrite;
+    private final SqlTable target;
+    private final ColumnRules columns;
+    private final Arguments arguments;
+    private final Sequences sequences;
+    private final IdentityValues numbers;
+    private final Map<String, AttributeValue> constants = new HashMap<>();
+    private long highest;
+
+    RowConversion(RowRewrite rewrite, SqlTable target, ChangeContext context) {
+        this.rewrite = rewrite;
+        this.target = target;
+        this.columns = ColumnRules.of(target.definition());
+        this.arguments = context.reads().arguments();
+        this.sequences = context.catalog().sequences();
+        this.numbers = new IdentityValues(sequences, context.execution(), 1);
+        rewrite.filled().forEach((column, value) -> {
+            AttributeValue constant = value.isConstant() ? value.evaluate(Row.EMPTY, arguments) : null;
+            if (Truth.isKnown(constant)) {
+                constants.put(column, columns.of(column).assign(constant, arguments));
+            }
+        });
+    }
+
+    /** The defaults that are the same for all rows. */
+    Map<String, AttributeValue> constants() {
+        return constants;
+    }
+
+    /** The columns that get a value of their own in each row. */
+    Stream<String> individual() {
+        return Stream.of(
+                        rewrite.renamed().keySet().stream(),
+                        rewrite.computed().keySet().stream(),
+                        Stream.ofNullable(rewrite.numbered()),
+                        rewrite.filled().keySet().stream()
+                                .filter(column -> !rewrite.filled().get(column).isConstant()))
+                .flatMap(Function.identity());
+    }
+
+    /** @throws QueryException if a column does not take its value */
+    Item convert(Item row) {
+        Map<String, AttributeValue> converted = new HashMap<>(row.attributes());
+        converted.keySet().removeAll(rewrite.removed());
+        rewrite.renamed().forEach((column, origin) -> converted.compute(column, (name, old) -> row.get(origin)));
+        rewrite.computed()
+                .forEach((column, value) -> converted.compute(
+                        column,
+                        (name, old) -> target.rowRules().generated().containsKey(column)
+                                ? null
+                                : assigned(column, value.evaluate(row, arguments))));
+        constants.forEach(converted::putIfAbsent);
+        rewrite.filled()
+                .forEach((column, value) -> converted.computeIfAbsent(
+                        column, absent -> value.isConstant() ? null : assigned(column, drawn(value))));
+        if (rewrite.numbered() != null) {
+            number(converted);
+        }
+        for (String column : rewrite.referenced()) {
+            if (!Objects.equals(converted.get(column), Truth.isKnown(row.get(column)) ? row.get(column) : null)) {
+                throw new QueryException(
+                        QueryErrorCode.DEPENDENT_OBJECTS,
+                        "the change would give " + column + " = " + ScalarText.of(row.get(column)) + " of table \""
+                                + target.name()
+                                + "\" another value, and a foreign key refers to it; drop that constraint first, and add it again afterwards");
+            }
+        }
+        Item item = Item.of(converted);
+        WriteKeys.require(target, item);
+        return target.rowRules().complete(item);
+    }
+
+    private @Nullable AttributeValue drawn(Scalar value) {
+        String sequence = SequenceFunction.numbering(value, arguments);
+        return sequence == null ? value.evaluate(Row.EMPTY, arguments) : AttributeValue.of(numbers.next(sequence));
+    }
+
+    private @Nullable AttributeValue assigned(String column, @Nullable AttributeValue value) {
+        ColumnRule rule = columns.of(column);
+        if (!Truth.isKnown(value) && rule.isRequired()) {
+            throw rule.missing();
+        }
+        return Truth.isKnown(value) ? rule.assign(value, arguments) : null;
+    }
+
+    private void number(Map<String, AttributeValue> row) {
+        if (row.get(rewrite.numbered()) instanceof AttributeValue.NumberValue given) {
+            highest = Math.max(highest, given.value().longValue());
+        } else {
+            row.put(rewrite.numbered(), AttributeValue.of(numbers.next(sequence())));
+        }
+    }
+
+    private String sequence() {
+        return IdentityColumn.of(target.definition()).sequence();
+    }
+
+    /** Lets a new identity column go on above the numbers that rows had. */
+    void finish() {
+        if (highest > 0) {
+            sequences.pass(sequence(), highest);
+        }
+    }
+}

@@ -1,0 +1,137 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.Fence;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Waits for the change that a table is under, and takes it over if its owner has died. */
+record Settling(ChangeContext context) {
+
+    /** The time that a server gets for the requests which passed the fence of the former owner just before a takeover. */
+    private static final Duration LAST_REQUESTS = Duration.ofMillis(500);
+
+    Completion completion() {
+        return new Completion(context, new RelatedTables(context, this));
+    }
+
+    /**
+     * The table when no change holds it, or null if there is no such table then.
+     *
+     * @param writes whether a change counts that only checks the rows
+     * @throws QueryException LOCK_NOT_AVAILABLE after the lock time-out
+     */
+    @Nullable
+    SqlTable idle(String name, boolean writes) {
+        return await(
+                name,
+                writes,
+                Collections.max(List.of(
+                        context.execution().options().transactions().lockTimeout(),
+                        ChangeLease.duration(context.catalog()).plusSeconds(1))));
+    }
+
+    /** Waits for the end of a change that this client has committed, for as long as the statement may run. */
+    void awaitEnd(String name) {
+        context.execution().checkRunning();
+        await(name, false, ChronoUnit.FOREVER.getDuration());
+    }
+
+    private @Nullable SqlTable await(String name, boolean writes, Duration patience) {
+        Contention contention = new Contention(context.reads().workers().pause(), context.execution(), patience);
+        while (true) {
+            SqlTable table = context.describe(name);
+            SqlTable successor = table == null || table.isFilling() || table.mayLackRecord() ? successor(name) : null;
+            boolean isMoving = TableMove.isVacant(table, successor);
+            SqlTable held = isMoving ? successor : table;
+            PendingChange change = held == null ? null : held.rules().change();
+            if (held == null && table != null && Objects.equals(context.describe(name), table)) {
+                throw new QueryException(
+                        QueryErrorCode.INVALID_DEFINITION,
+                        "the rows of table \"" + name + "\" were in \"" + SystemTable.NEXT + name
+                                + "\", which is gone; restore the table from a backup");
+            } else if (isMoving && change == null) {
+                // The move may have ended between the two looks.
+                if (context.describe(name) == null) {
+                    return null;
+                }
+            } else if (change == null || !(writes || change.steps().hidesRows())) {
+                if (change == null) {
+                    context.catalog().leases().forget(name);
+                }
+                return table;
+            } else if (mayTakeOver(held) && takeOver(held, name)) {
+                // A move has a second lease, which may have to expire too.
+                contention = new Contention(context.reads().workers().pause(), context.execution(), patience);
+                continue;
+            }
+            CallLimit.current().check();
+            if (!contention.pause()) {
+                throw new QueryException(
+                        QueryErrorCode.LOCK_NOT_AVAILABLE,
+                        "another client is changing table \"" + name
+                                + "\"; try again when its ALTER TABLE has ended, or raise lockTimeout");
+            }
+        }
+    }
+
+    /** A driver of 0.3.0 leaves steps on a table that it is deleting which would drop the only other copy of the rows. */
+    private boolean mayTakeOver(SqlTable held) {
+        return held.description().status() != TableDescription.Status.DELETING && ChangeLease.hasExpired(held, context);
+    }
+
+    /**
+     * Returns false if another client came first, or has taken the change over in turn.
+     *
+     * @param held the table of this name, or its successor
+     */
+    private boolean takeOver(SqlTable held, String name) {
+        PendingChange change = held.rules().change();
+        ChangeLease lease = new ChangeLease(context, held, true);
+        try (lease) {
+            lease.hold(change.steps());
+            context.catalog().leases().forget(held.name());
+            if (change.renewed() != PendingChange.RELEASED && held.fence() != Fence.NONE) {
+                lease.outlast(LAST_REQUESTS);
+            }
+            if (!held.name().equals(name) && TableMove.isComplete(held)) {
+                new TableMove(context, this).takePlace(lease, name);
+            } else {
+                completion().complete(lease);
+            }
+            return true;
+        } catch (QueryException | StoreException failure) {
+            if (lease.isLost() || OutdatedPlans.isRefusal(QueryException.ofEither(failure))) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** A user whose policy names only the table cannot have moved it. */
+    @Nullable
+    SqlTable successor(String name) {
+        try {
+            return context.describe(SystemTable.NEXT + name);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED) {
+                return null;
+            }
+            throw failure;
+        }
+    }
+}

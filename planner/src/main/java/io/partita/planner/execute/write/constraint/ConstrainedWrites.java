@@ -1,0 +1,256 @@
+package io.partita.planner.execute.write.constraint;
+
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.planner.execute.access.UndoingStore;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.write.WriteExecutor;
+import io.partita.planner.execute.write.transaction.AtomicStatement;
+import io.partita.planner.execute.write.transaction.Savepoint;
+import io.partita.planner.execute.write.transaction.StatementRules;
+import io.partita.planner.execute.write.transaction.Transaction;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.TransactionOptions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a write that constraints or hidden attributes have to follow. It gives the write a store on which each request
+ * joins a transaction: the statement's, or one for a few rows at a time. For one execution.
+ */
+public final class ConstrainedWrites implements StatementRules {
+    /** A row with a few constraints takes about so many items of a transaction. */
+    private static final int ITEMS_OF_A_ROW = 8;
+
+    private final WritePlan plan;
+    private final AtomicStatement atomic;
+    private final SqlCatalog catalog;
+    private final Function<SqlTable, RowDefaults> defaults;
+    private final ReadContext context;
+    private final Execution execution;
+    private final Relatives relatives;
+
+    /** @param defaults binds those of a table, for ON DELETE SET DEFAULT */
+    public ConstrainedWrites(
+            WritePlan plan,
+            AtomicStatement atomic,
+            SqlCatalog catalog,
+            Function<SqlTable, RowDefaults> defaults,
+            ReadContext context) {
+        this.plan = plan;
+        this.atomic = atomic;
+        this.catalog = catalog;
+        this.defaults = defaults;
+        this.context = context;
+        this.execution = context.execution();
+        this.relatives = new Relatives(plan.table(), catalog, execution.options());
+    }
+
+    /** Whether a write needs this. One that does not pays nothing for the constraints of its table. */
+    public static boolean areNeeded(WritePlan plan) {
+        return Watched.concerns(plan);
+    }
+
+    @Override
+    public <T> T inTransaction(Transaction transaction, ItemStore store, Function<ItemStore, T> statement) {
+        return inTransaction(transaction, store, statement, Step::finish);
+    }
+
+    /** The same for a part of a statement, whose caller decides when the constraints are checked. */
+    public <T> T inTransaction(
+            Transaction transaction, ItemStore store, Function<ItemStore, T> statement, Consumer<Step> ending) {
+        Step step = begin(transaction);
+        T result = statement.apply(new Routing(store, true, step::writeEach));
+        ending.accept(step);
+        return result;
+    }
+
+    /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
+    public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
+        if (WriteExecutor.writesOneItem(plan)) {
+            return plan.failsOnDuplicates()
+                    ? statement.apply(forEachRow(null, store))
+                    : atomic.executeWhole(plan, this, statement);
+        }
+        return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
+                ? statement.apply(forEachRow(null, store))
+                : atomic.execute(plan, this, statement);
+    }
+
+    @Override
+    public boolean areRowsIndependent() {
+        return !Watched.relatesRows(plan);
+    }
+
+    /** A user who may write a row can insert it into a table without constraints. */
+    @Override
+    public boolean waive(StoreException refusal) {
+        String obstacle = Watched.keepsRules(plan) ? null : TimeSpellings.obstacle(plan.table(), refusal);
+        if (obstacle != null) {
+            execution.warn(ConstraintErrors.uncheckedTimes(plan.table(), obstacle));
+        }
+        return obstacle != null;
+    }
+
+    @Override
+    public Step begin(Transaction transaction) {
+        Enforcement enforcement = new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
+        return new Step() {
+            @Override
+            public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+                return guarded(() -> enforcement.writeEach(requests));
+            }
+
+            @Override
+            public void finish() {
+                guarded(() -> {
+                    enforcement.finish();
+                    return enforcement;
+                });
+            }
+        };
+    }
+
+    private long writeId() {
+        return catalog.randomUuid().getLeastSignificantBits();
+    }
+
+    /** A guard table that is gone, as after a restore, is rebuilt. The statement is then planned again. */
+    private <T> T guarded(Supplier<T> work) {
+        try {
+            return work.get();
+        } catch (StoreException failure) {
+            throw orLostGuards(QueryException.of(failure));
+        } catch (QueryException failure) {
+            throw orLostGuards(failure);
+        }
+    }
+
+    private QueryException orLostGuards(QueryException failure) {
+        boolean areLost = switch (failure.code()) {
+            case UNKNOWN_TABLE ->
+                relatives.guarded().filter(catalog::disownIfGuardsAreLost).count() > 0;
+            case FOREIGN_KEY_VIOLATION -> relatives.guardedParents().anyMatch(this::forgetIfRebuilt);
+            default -> false;
+        };
+        return areLost
+                ? QueryException.of(StoreException.schemaChanged(plan.table().name()))
+                : failure;
+    }
+
+    /** A parent seems to be missing if another client has rebuilt its guards under a new id. */
+    private boolean forgetIfRebuilt(SqlTable parent) {
+        boolean isRebuilt = !catalog.fresh(parent)
+                .rules()
+                .constraints()
+                .equals(parent.rules().constraints());
+        if (isRebuilt) {
+            catalog.invalidate(parent.name());
+        }
+        return isRebuilt;
+    }
+
+    @Override
+    public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
+        boolean isSingly = Watched.movesRows(plan) || !store.capabilities().transactions();
+        int most = isSingly
+                ? 1
+                : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
+        boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);
+        return new Routing(store, transaction != null, requests -> {
+            if (onlyReads && TimeSpellings.areUnrivalled(plan.table(), requests, store, context)) {
+                return store.writeEach(requests);
+            }
+            List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
+            for (int begin = 0; begin < requests.size(); begin += most) {
+                outcomes.addAll(attempt(transaction, requests.subList(begin, Math.min(requests.size(), begin + most))));
+            }
+            return outcomes;
+        });
+    }
+
+    /** Most groups succeed as a whole. One that fails for its rows is halved until the row is found. */
+    private List<WriteOutcome> attempt(@Nullable Transaction transaction, List<WriteRequest> group) {
+        try {
+            return transaction == null ? commit(group) : undoing(transaction, group);
+        } catch (QueryException failure) {
+            boolean isOfRows = AtomicStatement.isTooLarge(failure)
+                    || failure.code().sqlState().startsWith("2")
+                    || failure.code() == QueryErrorCode.TYPE_MISMATCH;
+            if (group.size() == 1 || !isOfRows) {
+                return Collections.nCopies(
+                        group.size(),
+                        new WriteOutcome.Failed(new StoreException(
+                                ErrorCode.VALIDATION, String.valueOf(failure.getMessage()), failure)));
+            }
+            List<WriteOutcome> outcomes = new ArrayList<>(attempt(transaction, group.subList(0, group.size() / 2)));
+            outcomes.addAll(attempt(transaction, group.subList(group.size() / 2, group.size())));
+            return outcomes;
+        }
+    }
+
+    private List<WriteOutcome> commit(List<WriteRequest> group) {
+        NewRows rows = plan.failsOnDuplicates() ? new NewRows(plan.table(), relatives, context, writeId()) : null;
+        List<WriteRequest> expected = rows == null ? null : guarded(() -> rows.writes(group));
+        return expected != null && atomic.tryCommit(expected, rows::locks)
+                ? Collections.nCopies(group.size(), new WriteOutcome.Done(new WriteResponse(null, Consumed.NOTHING)))
+                : atomic.executeWhole(plan, this, store -> store.writeEach(group));
+    }
+
+    private List<WriteOutcome> undoing(Transaction transaction, List<WriteRequest> group) {
+        Savepoint before = transaction.save();
+        try {
+            Step step = begin(transaction);
+            List<WriteOutcome> outcomes = step.writeEach(group);
+            step.finish();
+            return outcomes;
+        } catch (QueryException failure) {
+            transaction.restore(before);
+            throw failure;
+        }
+    }
+
+    /** Reads from a store, and hands its writes to a function. */
+    private static final class Routing extends ForwardingStore implements UndoingStore {
+        private final boolean undoesFailures;
+        private final Function<List<WriteRequest>, List<WriteOutcome>> writer;
+
+        Routing(ItemStore store, boolean undoesFailures, Function<List<WriteRequest>, List<WriteOutcome>> writer) {
+            super(store);
+            this.undoesFailures = undoesFailures;
+            this.writer = writer;
+        }
+
+        @Override
+        public WriteResponse write(WriteRequest request) {
+            return writer.apply(List.of(request)).get(0).response();
+        }
+
+        @Override
+        public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+            return writer.apply(requests);
+        }
+
+        @Override
+        public boolean undoesFailures() {
+            return undoesFailures;
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.partita.planner.execute.write.lock;
+
+import io.partita.engine.api.lock.Lock;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.AdvisoryLocks;
+import io.partita.planner.model.session.Execution;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The advisory locks of one connection. No commit checks them, so they are items, which outlast a change of leader and a restart of the
+ * server. Safe to share between threads.
+ */
+public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCloseable {
+    private final LockOwner items;
+    private final Workers.Pause pause;
+
+    /** Each as often as it was taken. Guarded by this. */
+    private final List<Lock> held = new ArrayList<>();
+
+    public ConnectionLocks(RowLocks table, String id, Workers.Pause pause) {
+        this.items = new LockOwner(
+                table,
+                id,
+                () -> new QueryException(
+                        QueryErrorCode.DEADLOCK,
+                        "connections wait for each other's advisory locks; unlock those of this one, and lock in the same order everywhere"));
+        this.pause = pause;
+    }
+
+    @Override
+    public boolean lock(Lock lock, Duration patience, Execution execution) {
+        synchronized (this) {
+            if (held.size() >= LockOwner.MOST_UNCHECKED) {
+                throw new QueryException(
+                        QueryErrorCode.LOCK_NOT_AVAILABLE,
+                        "a connection can hold " + LockOwner.MOST_UNCHECKED + " advisory locks; unlock some");
+            }
+        }
+        return items.acquireUnchecked(List.of(lock), new Contention(pause, execution, patience), this::note);
+    }
+
+    private synchronized void note(Lock lock) {
+        held.add(lock);
+    }
+
+    @Override
+    public synchronized boolean unlock(Lock lock) {
+        boolean wasHeld = held.remove(lock);
+        if (wasHeld) {
+            items.releaseUnchecked(List.of(lock));
+        }
+        return wasHeld;
+    }
+
+    @Override
+    public synchronized void unlockAll() {
+        items.releaseUnchecked(held);
+        held.clear();
+    }
+
+    @Override
+    public void close() {
+        items.close();
+    }
+}

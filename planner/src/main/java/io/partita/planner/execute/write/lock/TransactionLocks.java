@@ -1,0 +1,334 @@
+package io.partita.planner.execute.write.lock;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockAnswer.Obstacle;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All locks of one transaction. They wait in the engine's queues, or are items where the store has no queues.
+ *
+ * <p>The lock of a write only spares its commit a conflict, so it may be lost or left out. A program may rely on a lock that it has asked for
+ * to guard other rows. Such a lock is <em>recorded</em>: it is always an item too, which the commit checks, and which drivers of 0.3.0 see.
+ *
+ * <p>One thread at a time takes locks; any thread may release or end them.
+ */
+public final class TransactionLocks implements AutoCloseable {
+    private final QueuedLocks queues;
+    private final LockOwner items;
+    private final Workers.Pause pause;
+    private final Function<Lock, String> names;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+
+    /** The locks that a savepoint gives back, in the order in which they were taken. Guarded by this. */
+    private final List<Lock> order = new ArrayList<>();
+
+    private final Set<Lock> undoable = ConcurrentHashMap.newKeySet();
+    private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
+    private final Set<Lock> ofTables = ConcurrentHashMap.newKeySet();
+    private volatile boolean hasQueues = true;
+
+    /** The statement that goes on without further locks. */
+    private @Nullable Execution unlocked;
+
+    /** @param names of the row or table of a lock, for messages */
+    public TransactionLocks(
+            RowLocks table, Supplier<String> tokens, Workers.Pause pause, Function<Lock, String> names) {
+        String id = tokens.get();
+        this.items = new LockOwner(table, id, this::giveWay);
+        // Others can read the id in an item. Both ids sort alike, so both searches for a deadlock choose the same
+        // victim.
+        this.queues = new QueuedLocks(table, id + tokens.get());
+        this.pause = pause;
+        this.names = names;
+    }
+
+    /**
+     * Locks what a statement is about to write or to refer to.
+     *
+     * @return the locks that are new
+     * @throws QueryException LOCK_NOT_AVAILABLE, or DEADLOCK, which ends all locks
+     */
+    public List<Lock> lockForWrites(List<Lock> rows, Execution execution) {
+        if (execution.equals(unlocked) || undoable.containsAll(rows)) {
+            return List.of();
+        }
+        Set<Lock> wanted = new LinkedHashSet<>();
+        String announced = null;
+        for (Lock row : rows) {
+            if (!row.mode().isWeak() && !row.table().equals(announced) && !SystemTable.isCompanion(row.table())) {
+                announced = row.table();
+                wanted.add(new Lock(row.table(), null, LockMode.ROW_EXCLUSIVE));
+            }
+            wanted.add(row);
+        }
+        int before = mark();
+        if (before > 0) {
+            wanted.removeIf(undoable::contains);
+        }
+        Contention waiting = new Contention(pause, execution);
+        try {
+            Obstacle obstacle = execution.apply(() -> {
+                Obstacle queued = enqueue(wanted, waiting, this::note, lock -> {});
+                return queued == null ? takeItems(wanted, waiting) : queued;
+            });
+            if (obstacle == Obstacle.FULL) {
+                goOnUnlocked(execution, "there are too many locks");
+            } else if (obstacle != Obstacle.NONE) {
+                throw unavailable(wanted.stream()
+                        .filter(lock -> !undoable.contains(lock) && (hasQueues || lock.key() != null))
+                        .findFirst()
+                        .orElseThrow());
+            }
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw QueryException.of(failure);
+            }
+            goOnUnlocked(execution, String.valueOf(failure.getMessage()));
+        }
+        return rowsSince(before);
+    }
+
+    private synchronized List<Lock> rowsSince(int mark) {
+        List<Lock> rows = new ArrayList<>();
+        for (int i = mark; i < order.size(); i++) {
+            if (order.get(i).key() != null) {
+                rows.add(order.get(i));
+            }
+        }
+        return rows;
+    }
+
+    private void goOnUnlocked(Execution execution, String reason) {
+        unlocked = execution;
+        execution.warn(new Execution.Warning(
+                Execution.Warning.NOT_LOCKED,
+                "some rows are written without a lock, so another writer can fail the commit: " + reason));
+    }
+
+    private Obstacle takeItems(Collection<Lock> wanted, Contention waiting) {
+        List<Lock> rows = wanted.stream().filter(lock -> lock.key() != null).toList();
+        List<Lock> fitting = rows.subList(0, Math.min(rows.size(), Math.max(0, LockOwner.MOST_UNCHECKED - mark())));
+        if (!items.acquireUnchecked(fitting, waiting, this::note)) {
+            return Obstacle.TAKEN;
+        }
+        return fitting.size() == rows.size() ? Obstacle.NONE : Obstacle.FULL;
+    }
+
+    /** Takes locks in the queues. Returns null if the store has none. */
+    private @Nullable Obstacle enqueue(
+            Collection<Lock> wanted, Contention waiting, Consumer<Lock> onTaken, Consumer<Lock> onLongWait) {
+        requireOpen();
+        if (!hasQueues) {
+            return null;
+        }
+        List<Lock> missing = new ArrayList<>();
+        boolean holdsAny = !undoable.isEmpty() || !recorded.isEmpty();
+        for (Lock lock : wanted) {
+            if (holdsAny && (undoable.contains(lock) || recorded.contains(lock))) {
+                onTaken.accept(lock);
+            } else {
+                missing.add(lock);
+            }
+        }
+        try {
+            Obstacle obstacle = queues.take(missing, waiting, onTaken, onLongWait);
+            if (obstacle == Obstacle.DEADLOCK) {
+                throw giveWay();
+            }
+            return obstacle;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
+            }
+            hasQueues = false;
+            return null;
+        }
+    }
+
+    private synchronized void note(Lock lock) {
+        if (undoable.add(lock)) {
+            order.add(lock);
+        }
+    }
+
+    private QueryException unavailable(Lock lock) {
+        return new QueryException(
+                QueryErrorCode.LOCK_NOT_AVAILABLE,
+                "another transaction has locked " + names.apply(lock) + "; try again, or raise lockTimeout");
+    }
+
+    /**
+     * Takes a recorded lock of a row.
+     *
+     * @return false if others still hold it when the pauses are over
+     * @throws StoreException ACCESS_DENIED if the user may not use the table of locks
+     */
+    public boolean lockRecorded(Lock row, Contention waiting) {
+        PrimaryKey key = Objects.requireNonNull(row.key());
+        boolean isNew = !recorded.contains(row);
+        boolean isKept = false;
+        try {
+            isKept = enqueueRecorded(row, key, waiting)
+                    && items.acquire(row.table(), key, !row.mode().isWeak(), waiting);
+            return isKept;
+        } catch (StoreException failure) {
+            isKept = failure.code() == ErrorCode.ACCESS_DENIED;
+            throw failure;
+        } finally {
+            if (isNew && !isKept) {
+                dequeueRecorded(row);
+            }
+        }
+    }
+
+    /** If the queues refuse the user or have no room, the item alone serves. */
+    private boolean enqueueRecorded(Lock row, PrimaryKey key, Contention waiting) {
+        try {
+            // A cycle through a driver of 0.3.0 shows only in the items.
+            return enqueue(
+                            List.of(new Lock(row.table(), null, LockMode.ROW_SHARE), row),
+                            waiting,
+                            recorded::add,
+                            awaited -> {
+                                if (awaited.equals(row) && !row.mode().isWeak()) {
+                                    items.checkDeadlock(LockItem.id(row.table(), key));
+                                }
+                            })
+                    != Obstacle.TAKEN;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return true;
+        } finally {
+            items.announce(null);
+        }
+    }
+
+    /** Ends a recorded lock on which the transaction does not depend. */
+    public void releaseRecorded(Lock row) {
+        items.release(row.table(), Objects.requireNonNull(row.key()));
+        dequeueRecorded(row);
+    }
+
+    private void dequeueRecorded(Lock row) {
+        if (recorded.remove(row) && !undoable.contains(row)) {
+            queues.release(List.of(row));
+        }
+    }
+
+    /** The items of the recorded locks. */
+    public LockOwner items() {
+        return items;
+    }
+
+    /** Executes LOCK TABLE for one table. */
+    public void lockTable(Lock lock, Contention waiting) {
+        Obstacle obstacle = enqueue(List.of(lock), waiting, this::note, awaited -> {});
+        if (obstacle == null) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "LOCK TABLE needs Partita's engine of release 0.4.0 on every node; let each writer call pg_advisory_xact_lock instead");
+        } else if (obstacle == Obstacle.FULL) {
+            throw new QueryException(
+                    QueryErrorCode.LOCK_NOT_AVAILABLE, "the engine has no room for more locks; try again later");
+        } else if (obstacle != Obstacle.NONE) {
+            throw unavailable(lock);
+        }
+        ofTables.add(lock);
+    }
+
+    /** How many locks it has that are not recorded, which is also a position for {@link #releaseSince}. */
+    public synchronized int mark() {
+        return order.size();
+    }
+
+    /** Ends some of the locks that were taken after a mark, but no recorded one. */
+    public void releaseSince(int mark, Predicate<Lock> which) {
+        List<Lock> ended = new ArrayList<>();
+        synchronized (this) {
+            List<Lock> later = order.subList(Math.min(mark, order.size()), order.size());
+            for (Lock lock : later) {
+                if (which.test(lock)) {
+                    ended.add(lock);
+                }
+            }
+            if (ended.isEmpty()) {
+                return;
+            }
+            ended.forEach(undoable::remove);
+            ended.forEach(ofTables::remove);
+            later.removeIf(lock -> !undoable.contains(lock));
+        }
+        if (hasQueues) {
+            queues.release(
+                    ended.stream().filter(lock -> !recorded.contains(lock)).toList());
+        } else {
+            items.releaseUnchecked(ended);
+        }
+    }
+
+    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost that of a table. */
+    public void checkBeforeCommit() {
+        requireOpen();
+        try {
+            for (Lock lock : ofTables) {
+                if (!queues.holds(lock)) {
+                    throw LockOwner.lost("the transaction has lost the lock of " + names.apply(lock));
+                }
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    private QueryException giveWay() {
+        close();
+        return LockOwner.deadlock();
+    }
+
+    /** Whether the end of the transaction depends on its locks, also on those that it has given up. */
+    public boolean areInUse() {
+        return isClosed.get() || mark() + items.count() > 0;
+    }
+
+    private void requireOpen() {
+        if (isClosed.get()) {
+            throw LockOwner.ended();
+        }
+    }
+
+    /** Ends all locks, and takes no more. The items go first, so that the next owner in a queue finds them free. */
+    @Override
+    public void close() {
+        if (isClosed.compareAndSet(false, true)) {
+            try {
+                items.close();
+            } finally {
+                queues.close();
+            }
+        }
+    }
+}

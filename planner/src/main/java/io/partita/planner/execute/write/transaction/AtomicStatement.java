@@ -1,0 +1,278 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalReason;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.access.CapacityWait;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.execute.write.transaction.AtomicAttempt.Extent;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.TransactionOptions.AtomicStatements;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes a write with autocommit as one transaction, and again if it loses a conflict. It alone decides whether a statement that
+ * cannot be one transaction fails or is written in parts. For one execution.
+ */
+public final class AtomicStatement {
+    private final Transactions transactions;
+    private final InstantSource clock;
+    private final Execution execution;
+    private final Workers.Pause pause;
+
+    public AtomicStatement(Transactions transactions, InstantSource clock, Workers.Pause pause, Execution execution) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.execution = execution;
+        this.pause = pause;
+    }
+
+    /**
+     * Executes a statement of several rows.
+     *
+     * @param rules null if the writes entail nothing
+     * @param statement executes the plan on a store; may be called several times
+     */
+    public <T> T execute(WritePlan plan, @Nullable StatementRules rules, Function<ItemStore, T> statement) {
+        boolean mayDivide = setting() != AtomicStatements.ALWAYS && (rules == null || rules.areRowsIndependent());
+        return attempts(plan, rules, mayDivide ? Extent.DIVISIBLE : Extent.WHOLE, statement);
+    }
+
+    /** Executes the writes of one row, or of one part of a statement, which are never divided here. */
+    public <T> T executeWhole(WritePlan plan, StatementRules rules, Function<ItemStore, T> work) {
+        return attempts(plan, rules, Extent.PART, work);
+    }
+
+    /** Executes a statement that writes several tables. It is never divided. */
+    public <T> T executeInTransaction(BiFunction<Transaction, ItemStore, T> statement) {
+        Contention contention = new Contention(pause, execution);
+        while (true) {
+            Instant begin = clock.instant();
+            Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+            try {
+                T result = own.execute(
+                        "", false, execution.options().transactions(), store -> statement.apply(own, store));
+                execution.checkRunning();
+                contention.spend(Duration.between(begin, clock.instant()));
+                if (commit(own, contention)) {
+                    return result;
+                }
+            } finally {
+                own.discard();
+            }
+        }
+    }
+
+    /** Returns false if the commit has lost a race, and there is time for another attempt. */
+    private boolean commit(Transaction own, Contention contention) {
+        try {
+            Commit commit = own.end(transactions.statementToken());
+            if (commit != null) {
+                execution.addCapacity(execution.apply(() -> commit.send(transactions.store(), contention::pause)));
+            }
+            return true;
+        } catch (QueryException failure) {
+            if (OutdatedPlans.isRefusal(failure) || !isRace(failure) || !contention.pause()) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    private <T> T attempts(
+            WritePlan plan, @Nullable StatementRules rules, Extent extent, Function<ItemStore, T> statement) {
+        Contention contention = new Contention(pause, execution);
+        boolean isOptimistic = rules == null && expectsItsConditions(plan);
+        QueryException cause;
+        boolean isLost;
+        while (true) {
+            Instant begin = clock.instant();
+            AtomicAttempt attempt = AtomicAttempt.begin(
+                    transactions, new AtomicAttempt.Work(plan, rules, extent, isOptimistic), contention, execution);
+            try {
+                T result = statement.apply(attempt);
+                attempt.finish();
+                return result;
+            } catch (QueryException failure) {
+                if (!attempt.undoesFailures()) {
+                    throw failure;
+                }
+                cause = Objects.requireNonNullElse(attempt.failure(), failure);
+            } finally {
+                attempt.discard();
+            }
+            isLost = cause.code() == QueryErrorCode.DEADLOCK || (attempt.hasTriedCommit() && isRace(cause));
+            contention.spend(Duration.between(begin, clock.instant()));
+            if (isOptimistic && attempt.hasTriedCommit() && isRefusal(cause)) {
+                isOptimistic = false;
+            } else if (!isLost || !contention.pause()) {
+                break;
+            }
+        }
+        if (rules != null && cause.getCause() instanceof StoreException refusal && rules.waive(refusal)) {
+            ItemStore store = transactions.withoutTransaction(transactions.store(), execution);
+            return extent != Extent.PART && execution.options().transactions().areStatementsAtomic(store.capabilities())
+                    ? execute(plan, null, statement)
+                    : statement.apply(store);
+        }
+        return inParts(rules, statement, reasonForParts(rules, extent, cause, isLost));
+    }
+
+    /** The transaction behind the store that a statement was given, or null if it is written in parts. */
+    public static @Nullable Transaction transactionOf(ItemStore store) {
+        return store instanceof AtomicAttempt attempt ? attempt.transaction() : null;
+    }
+
+    private AtomicStatements setting() {
+        return execution.options().transactions().atomicStatements();
+    }
+
+    /**
+     * Whether the conditions of the writes are mostly true, and their answers are not needed. The first attempt then reads
+     * no items for them.
+     */
+    private static boolean expectsItsConditions(WritePlan plan) {
+        boolean isPut = plan instanceof WritePlan.Put || plan instanceof WritePlan.PutEach;
+        return isPut ? plan.failsOnDuplicates() : plan.returned() == null;
+    }
+
+    /** Whether the store has refused a commit for its items, which a statement that reads them can handle or explain. */
+    private static boolean isRefusal(QueryException failure) {
+        return failure.getCause() instanceof StoreException refusal
+                && (refusal.code() == ErrorCode.CONDITIONAL_CHECK_FAILED || refusal.code() == ErrorCode.VALIDATION);
+    }
+
+    /** Whether a commit has failed for what others did since the statement read, or are doing now. */
+    private static boolean isRace(QueryException failure) {
+        return failure.code() == QueryErrorCode.TRANSACTION_CONFLICT
+                || failure.code() == QueryErrorCode.DUPLICATE_KEY
+                || failure.code() == QueryErrorCode.FOREIGN_KEY_VIOLATION
+                || (failure.getCause() instanceof StoreException refusal
+                        && (refusal.code() == ErrorCode.TRANSACTION_CONFLICT
+                                || (refusal.code() == ErrorCode.THROTTLED && !CapacityWait.isBeyondCapacity(refusal))));
+    }
+
+    /** Whether fewer rows in a transaction may cure a failure. */
+    public static boolean isTooLarge(QueryException failure) {
+        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
+                || failure.code() == QueryErrorCode.TRANSACTION_REFUSED
+                || (failure.getCause() instanceof StoreException refusal && CapacityWait.isBeyondCapacity(refusal));
+    }
+
+    /**
+     * Why a statement whose last attempt has written nothing is written in parts. Rows with rules need transactions in any case, so only
+     * their size is a reason.
+     *
+     * @throws QueryException if the statement has to fail instead
+     */
+    private String reasonForParts(@Nullable StatementRules rules, Extent extent, QueryException cause, boolean isLost) {
+        boolean isPart = extent == Extent.PART;
+        if (isPart || setting() == AtomicStatements.ALWAYS) {
+            if (cause.code() != QueryErrorCode.TRANSACTION_TOO_LARGE) {
+                throw cause;
+            }
+            String excess = TransactionRefusals.excess(cause);
+            throw isPart
+                    ? TransactionRefusals.indivisible(
+                            excess,
+                            "a row is written together with its cascades",
+                            "change or delete the children first",
+                            cause)
+                    : TransactionRefusals.indivisible(
+                            excess, "atomicStatements=always allows no parts", "write fewer rows at a time", cause);
+        } else if (rules != null && isTooLarge(cause)) {
+            return TransactionRefusals.excess(cause);
+        }
+        String reason =
+                isLost ? "it has lost conflicts with other writers for longer than lockTimeout" : obstacle(cause);
+        if (reason == null || rules != null || setting() != AtomicStatements.AUTO) {
+            throw cause;
+        }
+        return reason;
+    }
+
+    private <T> T inParts(@Nullable StatementRules rules, Function<ItemStore, T> statement, String reason) {
+        boolean isRehearsed = rules != null && !rules.areRowsIndependent();
+        if (isRehearsed) {
+            new Rehearsal(transactions, rules, execution).check(statement, reason);
+        }
+        try {
+            return statement.apply(AtomicAttempt.storeOfParts(transactions, rules, execution, reason));
+        } catch (QueryException failure) {
+            throw isRehearsed ? Rehearsal.ofParts(failure) : failure;
+        }
+    }
+
+    /** What keeps the store from committing a transaction, but perhaps not from writing its rows; null if nothing does. */
+    private static @Nullable String obstacle(QueryException failure) {
+        if (!(failure.getCause() instanceof StoreException refusal)) {
+            return null;
+        } else if (refusal.code() == ErrorCode.ACCESS_DENIED) {
+            return "the user may not read its rows by key, or write them in a transaction";
+        } else if (CapacityWait.isBeyondCapacity(refusal)) {
+            return "the table has too few write units at hand for one transaction";
+        }
+        boolean isOlderNode = refusal.code() == ErrorCode.NOT_SUPPORTED
+                || refusal.refusalReason() == RefusalReason.NO_TRANSACTIONS_YET;
+        return isOlderNode ? "a node of an older release cannot commit it" : null;
+    }
+
+    /**
+     * Commits writes that carry all their conditions, if the store takes them as they are.
+     *
+     * @return false if nothing was written, and the work is to be {@linkplain #executeWhole executed}
+     * @throws QueryException OUTCOME_UNKNOWN, or a failure of the store itself
+     */
+    public boolean tryCommit(List<WriteRequest> writes, Supplier<List<Lock>> locks) {
+        return execution.options().transactions().locksWrites()
+                ? transactions.whileLocked(locks.get(), execution, () -> tryCommit(writes))
+                : tryCommit(writes);
+    }
+
+    private boolean tryCommit(List<WriteRequest> writes) {
+        ItemStore store = transactions.store();
+        Capabilities capabilities = store.capabilities();
+        TransactionLimit limit = execution.options().transactions().limit(capabilities);
+        if (!capabilities.transactions()
+                || writes.size() > limit.items()
+                || writes.stream().mapToLong(WriteRequest::writtenBytes).sum() > limit.bytes()) {
+            return false;
+        }
+        execution.checkRunning();
+        String token = transactions.statementToken();
+        try {
+            execution.addCapacity(execution.apply(() -> writes.size() == 1
+                    ? store.write(writes.get(0)).consumed()
+                    : store.commit(new TransactWriteRequest(writes, token == null ? null : new RequestToken(token)))));
+            return true;
+        } catch (StoreException failure) {
+            if (CommitFailures.isUnknown(failure)) {
+                throw CommitFailures.unknown(failure);
+            } else if (failure.code().fault() == ErrorCode.Fault.STORE) {
+                throw QueryException.of(failure);
+            }
+            return false;
+        }
+    }
+}

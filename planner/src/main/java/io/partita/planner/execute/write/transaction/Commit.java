@@ -1,0 +1,196 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.RangeReads;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.execute.write.lock.TransactionLocks;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one request that a transaction comes down to. A token makes it happen once however often it is sent, for 10 minutes after it
+ * was done; a store without transactions does not know tokens, and gets it once.
+ */
+public final class Commit {
+    private final TransactWriteRequest request;
+    private final CommitFailures failures;
+    /** Whether sending it again cannot do it again. */
+    private final boolean isRepeatable;
+    /** What is sent instead of the request if nothing is to be written. */
+    private final @Nullable ReadValidation validation;
+
+    private final @Nullable TransactionLocks locks;
+    private final @Nullable TransactionSnapshot snapshot;
+    private final boolean hasRequirements;
+    private final Set<String> tables = new LinkedHashSet<>();
+
+    /**
+     * @param locks their owner, or null if no statement has asked for one
+     * @param snapshot which the commit releases, or null
+     */
+    Commit(
+            List<TrackedItem> items,
+            UsedTables used,
+            @Nullable TransactionLocks locks,
+            @Nullable TransactionSnapshot snapshot,
+            @Nullable String token,
+            Capabilities capabilities) {
+        RangeReads reads = snapshot == null ? null : snapshot.reads();
+        boolean isRequired = false;
+        boolean isUnchanged = true;
+        for (TrackedItem item : items) {
+            tables.add(item.id().table());
+            isRequired |= item.required() != null;
+            isUnchanged = isUnchanged && item.isUnchanged();
+        }
+        tables.forEach(used::requireUnchanged);
+        List<KeySchema> schemas = new ArrayList<>(items.size());
+        List<WriteRequest> writes = new ArrayList<>(items.size());
+        for (TrackedItem item : items) {
+            TableDefinition table = used.used(item.id().table());
+            schemas.add(table.key());
+            writes.add(MergedWrite.of(table, item));
+        }
+        if (locks != null) {
+            writes.addAll(locks.items().endInCommit());
+        }
+
+        this.request = new TransactWriteRequest(writes, token == null ? null : new RequestToken(token), reads);
+        this.snapshot = snapshot;
+        this.failures = new CommitFailures(items, schemas);
+        this.isRepeatable = capabilities.transactions();
+        this.locks = locks;
+        this.hasRequirements = isRequired;
+        boolean onlyReads = writes.size() == items.size() && isUnchanged;
+        this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
+    }
+
+    public TransactWriteRequest request() {
+        return request;
+    }
+
+    public String token() {
+        return Objects.requireNonNull(request.token(), "the commit has no token")
+                .text();
+    }
+
+    /**
+     * Sends it, ends the locks of the transaction, and returns the capacity of the writes.
+     *
+     * @param pause waits before another attempt; false if there is to be none
+     * @throws QueryException OUTCOME_UNKNOWN if it may have happened; after everything else it has not: TRANSACTION_CONFLICT if the
+     *     transaction may succeed when it is run again, DUPLICATE_KEY, or what keeps the store from doing it
+     */
+    public Consumed send(ItemStore store, BooleanSupplier pause) {
+        return send(store, isRepeatable ? request : null, pause);
+    }
+
+    /** The same for a caller that does not {@link #resolve} it, so that a single write needs no transaction. It resolves any other commit itself. */
+    Consumed sendCheaply(ItemStore store, BooleanSupplier pause) {
+        boolean isOneWrite = request.writes().size() == 1 && !(request.writes().get(0) instanceof WriteRequest.Check);
+        if (isOneWrite) {
+            return send(store, null, pause);
+        }
+        try {
+            return send(store, request, pause);
+        } catch (QueryException failure) {
+            // Most often the answer was lost, and not the request: then the store knows the token.
+            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN && resolve(store) == Resolution.COMMITTED) {
+                return Consumed.NOTHING;
+            }
+            throw failure;
+        }
+    }
+
+    /** Two commits that require the same parent may lock it in turn, as does the holder of its row lock. The one that finds it locked has written nothing, and comes again. */
+    private Consumed commit(ItemStore store, TransactWriteRequest sent, BooleanSupplier pause) {
+        while (true) {
+            try {
+                return store.commit(sent);
+            } catch (StoreException failure) {
+                if ((!hasRequirements && locks == null)
+                        || !CommitFailures.isOnlyLocked(failure)
+                        || !pause.getAsBoolean()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** @param transaction null to send the only write by itself */
+    private Consumed send(ItemStore store, @Nullable TransactWriteRequest transaction, BooleanSupplier pause) {
+        try {
+            if (validation != null) {
+                validation.validate(store);
+                return Consumed.NOTHING;
+            }
+            Consumed consumed = transaction != null
+                    ? commit(store, transaction, pause)
+                    : store.write(request.writes().get(0)).consumed();
+            if (locks != null) {
+                locks.items().committed();
+            }
+            return consumed;
+        } catch (StoreException failure) {
+            if (isOfRanges(request, failure)) {
+                throw QueryException.of(
+                        QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure);
+            }
+            // Reads leave nothing unknown.
+            boolean isReadFailure = validation != null && failure.reasons().isEmpty();
+            throw isReadFailure ? QueryException.of(failure) : failures.of(failure);
+        } finally {
+            if (locks != null) {
+                locks.close();
+            }
+            if (snapshot != null) {
+                snapshot.release();
+            }
+        }
+    }
+
+    /** Whether the store has refused it for its ranges. It checks them only after it has found the token unused. */
+    private static boolean isOfRanges(TransactWriteRequest request, StoreException failure) {
+        return request.reads() != null
+                && (failure.code() == ErrorCode.TRANSACTION_CONFLICT || failure.code() == ErrorCode.SNAPSHOT_GONE);
+    }
+
+    /**
+     * Finds out what became of it by sending it again, which may do it only now. To be asked in the 10 minutes after it was sent first.
+     * A copy that is still on its way in the network may be done after the answer NOT_COMMITTED.
+     */
+    public Resolution resolve(ItemStore store) {
+        if (!isRepeatable || request.token() == null) {
+            return Resolution.UNKNOWN;
+        }
+        try {
+            store.commit(request);
+            return Resolution.COMMITTED;
+        } catch (StoreException failure) {
+            return CommitFailures.isProof(failure) || isOfRanges(request, failure)
+                    ? Resolution.NOT_COMMITTED
+                    : Resolution.UNKNOWN;
+        }
+    }
+
+    /** The tables that it writes or checks. */
+    public Stream<String> tables() {
+        return tables.stream();
+    }
+}

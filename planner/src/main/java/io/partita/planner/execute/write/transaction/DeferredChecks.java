@@ -1,0 +1,75 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.ConsPStack;
+import org.pcollections.PStack;
+
+/**
+ * The checks that a transaction has put off, and what SET CONSTRAINTS has said in it. Immutable, so a savepoint keeps it.
+ *
+ * @param ofAll whether all deferrable keys are deferred; null leaves that to their declarations
+ * @param byName the same for single keys, which goes first
+ */
+record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PStack<Check> waiting) {
+    static final DeferredChecks NONE = new DeferredChecks(null, Map.of(), ConsPStack.empty());
+
+    /** A check that has failed once. It throws if it fails again. */
+    record Check(ForeignKey key, StatementOrigin origin, Consumer<CurrentItems> again) {
+        void run(CurrentItems items) {
+            try {
+                again.accept(items);
+            } catch (QueryException failure) {
+                throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                        ? failure
+                        : QueryException.of(
+                                failure.code(),
+                                "the deferred check of " + origin + " has failed: " + failure.getMessage(),
+                                failure);
+            }
+        }
+    }
+
+    boolean defers(ForeignKey key) {
+        return key.isDeferrable()
+                && byName.getOrDefault(key.name(), Objects.requireNonNullElse(ofAll, key.isInitiallyDeferred()));
+    }
+
+    DeferredChecks with(Check check) {
+        return new DeferredChecks(ofAll, byName, waiting.plus(check));
+    }
+
+    /** @param names none for all */
+    DeferredChecks setting(Set<String> names, boolean defers) {
+        Map<String, Boolean> modes = new HashMap<>(byName);
+        names.forEach(name -> modes.put(name, defers));
+        return names.isEmpty()
+                ? new DeferredChecks(defers, Map.of(), waiting)
+                : new DeferredChecks(ofAll, modes, waiting);
+    }
+
+    /** Runs the checks that are no longer deferred, the oldest first, and returns what remains. */
+    DeferredChecks afterDue(CurrentItems items) {
+        List<Check> checks = new ArrayList<>(waiting);
+        Collections.reverse(checks);
+        PStack<Check> remaining = ConsPStack.empty();
+        for (Check check : checks) {
+            if (defers(check.key())) {
+                remaining = remaining.plus(check);
+            } else {
+                check.run(items);
+            }
+        }
+        return new DeferredChecks(ofAll, byName, remaining);
+    }
+}

@@ -1,0 +1,91 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.planner.execute.access.KeyValues;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Whole items as the store has them, read strongly; those that are asked for together come in few requests. For one thread. */
+public final class StoredItems {
+    private final ItemStore store;
+    private final @Nullable Snapshot snapshot;
+    private final Map<ItemId, Optional<Item>> fetched = new HashMap<>();
+    private Consumed consumed = Consumed.NOTHING;
+
+    public StoredItems(ItemStore store) {
+        this(store, null);
+    }
+
+    /** @param snapshot the state to read, or null for the current one */
+    StoredItems(ItemStore store, @Nullable Snapshot snapshot) {
+        this.store = store;
+        this.snapshot = snapshot;
+    }
+
+    /** The item, or null if there is none. Each is read again once it was taken. */
+    public @Nullable Item take(ItemId id) {
+        Optional<Item> known = fetched.remove(id);
+        return known == null ? get(id) : known.orElse(null);
+    }
+
+    /** The item, which stays to be taken. */
+    public @Nullable Item peek(ItemId id) {
+        return fetched.computeIfAbsent(id, unknown -> Optional.ofNullable(get(id)))
+                .orElse(null);
+    }
+
+    /** Makes the next use of an item read it again. */
+    void forget(ItemId id) {
+        fetched.remove(id);
+    }
+
+    boolean has(ItemId id) {
+        return fetched.containsKey(id);
+    }
+
+    private @Nullable Item get(ItemId id) {
+        GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true, snapshot));
+        consumed = consumed.plus(response.consumed());
+        return response.item();
+    }
+
+    /** Reads items of one table that are going to be taken. */
+    public void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
+        for (int begin = 0; begin < keys.size(); begin += BatchGetRequest.MAX_KEYS) {
+            List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
+            BatchGetResponse response =
+                    store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true, snapshot));
+            consumed = consumed.plus(response.consumed());
+            Set<PrimaryKey> absent = new HashSet<>(some);
+            response.unprocessed().forEach(absent::remove);
+            for (Item item : response.items()) {
+                PrimaryKey key = KeyValues.of(schema, item);
+                absent.remove(key);
+                fetched.put(new ItemId(table, key), Optional.of(item));
+            }
+            absent.forEach(key -> fetched.put(new ItemId(table, key), Optional.empty()));
+        }
+    }
+
+    /** What reading has cost since this was asked last. */
+    public Consumed takeConsumed() {
+        Consumed taken = consumed;
+        consumed = Consumed.NOTHING;
+        return taken;
+    }
+}

@@ -1,0 +1,134 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.query.memory.HeapSize;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a transaction knows of an item and makes of it. Immutable.
+ *
+ * @param isRead whether the store was asked for it; an item that is replaced or removed whatever it is need not be
+ * @param before as the store had it, or null if there was none
+ * @param after as the transaction has it, or null if there is none
+ * @param onlyWrite the only write, while nothing else depends on the item: the store can evaluate that anew when the transaction
+ *     commits, so that others may change the item meanwhile. Otherwise null
+ * @param seen the attributes of {@code before} on which the transaction depends
+ * @param isReplaced whether {@code after} owes nothing to {@code before} but what was seen
+ * @param writer the statement that wrote it last, or null if it was only read
+ * @param schemaVersion that its first write was planned for, or 0
+ * @param required by a constraint, or null
+ */
+record TrackedItem(
+        ItemId id,
+        boolean isRead,
+        @Nullable Item before,
+        @Nullable Item after,
+        @Nullable WriteRequest onlyWrite,
+        SeenAttributes seen,
+        boolean isReplaced,
+        @Nullable StatementOrigin writer,
+        long schemaVersion,
+        @Nullable Requirement required) {
+
+    /** An item as the store has it. */
+    static TrackedItem read(ItemId id, @Nullable Item item) {
+        return new TrackedItem(id, true, item, item, null, SeenAttributes.NONE, false, null, 0, null);
+    }
+
+    /** An item of which nothing needs to be known. */
+    static TrackedItem unread(ItemId id) {
+        return new TrackedItem(id, false, null, null, null, SeenAttributes.NONE, false, null, 0, null);
+    }
+
+    boolean isWritten() {
+        return writer != null;
+    }
+
+    /** Whether only a constraint cares about it, so that statements still read it from the store. */
+    boolean isOnlyRequired() {
+        return !isRead && !isWritten();
+    }
+
+    /** With one more requirement, for a table whose schema has a version. */
+    TrackedItem requiring(Requirement more, long version) {
+        return new TrackedItem(
+                id,
+                isRead,
+                before,
+                after,
+                onlyWrite,
+                seen,
+                isReplaced,
+                writer,
+                schemaVersion == 0 ? version : schemaVersion,
+                more.and(required));
+    }
+
+    /** An item that was written unread, after the store was asked for it after all. */
+    TrackedItem readAs(@Nullable Item stored) {
+        return new TrackedItem(id, true, stored, after, null, seen, isReplaced, writer, schemaVersion, required);
+    }
+
+    /** After one more write. */
+    TrackedItem written(WriteRequest request, WriteEvaluation evaluation, @Nullable Item now, StatementOrigin by) {
+        SeenAttributes shown = evaluation.shown();
+        boolean isAlone = !isWritten() && seen.isEmpty() && shown.isEmpty();
+        return new TrackedItem(
+                id,
+                isRead,
+                before,
+                now,
+                isAlone ? request : null,
+                seen.plus(evaluation.used()).plus(shown),
+                isReplaced || !(request instanceof WriteRequest.UpdateItem),
+                by,
+                isWritten() ? schemaVersion : request.options().schemaVersion(),
+                required);
+    }
+
+    /** After the values of attributes were shown to the program, or decided what it was told. */
+    TrackedItem showing(SeenAttributes attributes) {
+        if (!isRead || (onlyWrite == null && seen.contains(attributes))) {
+            return this;
+        }
+        return new TrackedItem(
+                id, true, before, after, null, seen.plus(attributes), isReplaced, writer, schemaVersion, required);
+    }
+
+    /** What is left of it when all its writes are taken back. */
+    TrackedItem unwritten() {
+        return new TrackedItem(id, isRead, before, before, null, seen, false, null, 0, null);
+    }
+
+    /** Whether there is nothing to write, because the item was only read or has become again what it was. */
+    boolean isUnchanged() {
+        return isRead
+                && required == null
+                && onlyWrite == null
+                && Objects.equals(before, after)
+                && (!isReplaced || after == null);
+    }
+
+    /** Whether everything that the transaction has seen of the item is still so. */
+    boolean isAsSeen(@Nullable Item now) {
+        if (before == null || now == null || seen.all()) {
+            return Objects.equals(before, now);
+        }
+        return seen.names().stream().allMatch(name -> Objects.equals(before.get(name), now.get(name)));
+    }
+
+    /** The size of the larger of the two versions, which is what counts towards the limit of a transaction. */
+    long sizeBytes() {
+        if (!isRead && onlyWrite != null) {
+            return onlyWrite.writtenBytes();
+        }
+        return Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
+    }
+
+    /** An estimate of the heap that both versions take. */
+    long heapBytes() {
+        return (before == null ? 0 : HeapSize.of(before)) + (after == null ? sizeBytes() : HeapSize.of(after));
+    }
+}

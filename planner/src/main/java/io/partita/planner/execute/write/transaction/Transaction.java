@@ -1,0 +1,590 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.write.lock.TransactionLocks;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.ConsPStack;
+import org.pcollections.PStack;
+
+/**
+ * A transaction of several statements. Each statement is executed on a store of its own ({@link StatementStore}), which shows the items
+ * as the transaction has left them and keeps what the statement writes; {@link #end} makes one request of everything. Until then
+ * nothing is sent to the store but reads, and the locks that statements ask for.
+ *
+ * <p>Safe to share between threads; one statement at a time is executed.
+ */
+public final class Transaction {
+    private @Nullable Instant start;
+    private final ItemStore store;
+    private final UsedTables tables;
+    private final Supplier<TransactionLocks> owners;
+    private final SeenLayouts layouts = new SeenLayouts();
+    private final ReentrantLock statement = new ReentrantLock();
+
+    /** The items of which the commit checks what was read, whatever is taken back; again after each new attribute. */
+    private final List<ItemId> keptReads = new ArrayList<>();
+
+    private final Set<ItemId> lockedItems = new HashSet<>();
+
+    /** The items that were written once, by a write that the store evaluates again, with no read since. */
+    private PStack<ItemId> blindWrites = ConsPStack.empty();
+
+    /** The reads that the commit checks as far as its limits leave room. */
+    private PStack<TrackedItem> spareChecks = ConsPStack.empty();
+
+    private volatile DeferredChecks deferred = DeferredChecks.NONE;
+    private volatile TrackedItems items = TrackedItems.NONE;
+    private volatile @Nullable TransactionLocks locks;
+
+    /** The options of its last write that took locks, and that write while it runs. */
+    private volatile @Nullable SessionOptions lockingOptions;
+
+    private volatile @Nullable Execution writer;
+    private volatile @Nullable TransactionSnapshot snapshot;
+
+    /** Whether the items that were read before the snapshot have been compared with it, and one that differed. */
+    private volatile boolean isCompared;
+
+    private volatile @Nullable ItemId changedItem;
+    private volatile boolean isReadOnly;
+    private volatile boolean checksRanges;
+    private volatile Isolation isolation;
+    private volatile TransactionLimit limit = TransactionLimit.AMAZON;
+    private volatile long maxHeapBytes = Long.MAX_VALUE;
+    private volatile int statements;
+    private volatile StatementOrigin latest = new StatementOrigin(0, "", false);
+    private volatile boolean takesStatements;
+    private volatile boolean ended;
+
+    /**
+     * A transaction without writes.
+     *
+     * @param catalog the tables by their names
+     * @param owners makes the owner of its locks, when the first statement asks for one
+     */
+    public Transaction(
+            ItemStore store,
+            Function<String, TableDescription> catalog,
+            Supplier<TransactionLocks> owners,
+            Isolation isolation) {
+        this.store = store;
+        this.tables = new UsedTables(catalog);
+        this.owners = owners;
+        this.isolation = isolation;
+    }
+
+    /**
+     * Executes a statement. One that fails leaves nothing behind.
+     *
+     * @param text of the statement, for the messages of a failed commit
+     * @param isInsert whether an item that is there already is a duplicate to it
+     * @param execution is given the store on which to execute it
+     */
+    public <T> T execute(String text, boolean isInsert, TransactionOptions options, Function<ItemStore, T> execution) {
+        statement.lock();
+        try {
+            takesStatements = true;
+            Savepoint before = save();
+            try {
+                T result = execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
+                if (writer != null) {
+                    releaseLocksSince(before, lock -> !needs(lock));
+                }
+                return result;
+            } catch (RuntimeException | Error failure) {
+                restore(before);
+                throw failure;
+            }
+        } finally {
+            writer = null;
+            statement.unlock();
+        }
+    }
+
+    /**
+     * The store of the next statement.
+     *
+     * @param isOptimistic whether writes leave their conditions to the commit, and so read nothing
+     */
+    StatementStore begin(StatementOrigin origin, boolean isOptimistic, TransactionOptions options) {
+        statements = origin.number();
+        latest = origin;
+        limit = options.limit(store.capabilities());
+        checksRanges = !options.hasAmazonLimits();
+        if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
+            snapshot = new TransactionSnapshot(store, options.snapshotAge());
+        }
+        return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
+    }
+
+    /** Replaces the limits of a transaction of one statement, after that has begun. */
+    void limitTo(TransactionLimit ofItems, long heapBytes) {
+        limit = ofItems;
+        maxHeapBytes = heapBytes;
+    }
+
+    /** An estimate of the heap that its items take. */
+    public long heapBytes() {
+        return items.heapBytes();
+    }
+
+    /** At most this much heap is kept by the savepoints from one to a later one. */
+    public static long heapBytesBetween(Savepoint first, Savepoint last) {
+        return Math.max(0, last.items().replacedBytes() - first.items().replacedBytes());
+    }
+
+    /** Whether a statement has been executed in it. */
+    public boolean hasBegun() {
+        return statements > 0;
+    }
+
+    /** Only before the first statement. */
+    public void setIsolation(Isolation level) {
+        isolation = level;
+    }
+
+    /** Says whether the next statements are those of a read-only transaction, which all read one snapshot. */
+    public void setReadOnly(boolean readOnly) {
+        isReadOnly = readOnly;
+    }
+
+    /**
+     * The state that a statement shares with the transaction, or null if it has its own.
+     *
+     * @param isNeeded whether the statement has to see one state
+     */
+    public @Nullable ReadState sharedState(boolean isNeeded) {
+        TransactionSnapshot own = snapshot;
+        return own != null && (checksReads() || (isReadOnly && isNeeded))
+                ? ReadState.ofTransaction(own.shared(), !checksReads())
+                : null;
+    }
+
+    /**
+     * Checks that the rows which a statement reads in the state of the transaction have the columns of its plan.
+     *
+     * @throws QueryException if the table was altered in between
+     */
+    public void checkColumns(AccessPath.Target planned, SqlCatalog catalog, Execution execution) {
+        TransactionSnapshot own = snapshot;
+        try {
+            // A read-only transaction is about to open its snapshot anyway.
+            Snapshot state = own == null
+                    ? null
+                    : isReadOnly
+                            ? execution.apply(own.shared()::get)
+                            : own.shared().ifOpen();
+            layouts.check(planned.table(), state, catalog);
+            if (planned.readsGuards() && state != null) {
+                SeenLayouts.checkGuards(planned.table(), state, catalog);
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** Whether a statement may see rows as they were before it began. The parameter is that of {@link #sharedState}. */
+    public boolean readsEarlierState(boolean isNeeded) {
+        TransactionSnapshot own = snapshot;
+        return checksReads()
+                || (isReadOnly && isNeeded && own != null && !own.shared().isRefused());
+    }
+
+    /** The state to which {@link #restore} returns. */
+    public synchronized Savepoint save() {
+        TransactionLocks owner = locks;
+        return new Savepoint(
+                items, keptReads.size(), blindWrites, spareChecks, deferred, owner == null ? 0 : owner.mark());
+    }
+
+    /** Takes back what was written since, with its locks. Recorded locks stay held, and what the commit has to check of reads stays. */
+    public synchronized void restore(Savepoint savepoint) {
+        TrackedItems restored = savepoint.items();
+        for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
+            TrackedItem then = restored.get(id);
+            TrackedItem now = items.get(id);
+            if (now != null && ((then != null && !then.isOnlyRequired()) || now.isRead())) {
+                restored = restored.with(
+                        then == null || then.isOnlyRequired() ? now.unwritten() : then.showing(now.seen()),
+                        tables.indexed(id.table()));
+            }
+        }
+        items = restored;
+        blindWrites = savepoint.blindWrites();
+        spareChecks = savepoint.spareChecks();
+        deferred = savepoint.deferred();
+        releaseLocksSince(savepoint, lock -> true);
+    }
+
+    /**
+     * Ends the transaction. Its locks end with the commit that is returned.
+     *
+     * @param token names the request, so that it can be sent again; from 1 to 36 characters that no other request has. Null if
+     *     the commit is sent once and never resolved
+     * @return what is to be sent, or null if there is nothing to write or check
+     */
+    public @Nullable Commit end(@Nullable String token) {
+        statement.lock();
+        try {
+            checkDeferred();
+            ended = true;
+            TransactionLocks owner = locks;
+            if (owner != null) {
+                owner.checkBeforeCommit();
+            }
+            ItemId changed = changedItem;
+            if (changed != null) {
+                throw changedBeforeSnapshot(changed);
+            } else if (items.size() + lockCount() == 0 || hasOnlyReadItsSnapshot()) {
+                discard();
+                return null;
+            }
+            return new Commit(withSpareChecks().all(), tables, owner, snapshot, token, store.capabilities());
+        } catch (RuntimeException failure) {
+            discard();
+            throw failure;
+        } finally {
+            statement.unlock();
+        }
+    }
+
+    private void checkDeferred() {
+        try {
+            if (!deferred.waiting().isEmpty()) {
+                setConstraints(Set.of(), false);
+            }
+        } catch (QueryException failure) {
+            throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                    ? failure
+                    : QueryException.of(
+                            failure.code(), failure.getMessage() + "; the transaction has written nothing", failure);
+        }
+    }
+
+    /**
+     * Says which deferrable foreign keys wait for the commit from now on, and runs the checks that no longer wait.
+     *
+     * @param names none for all
+     * @throws QueryException FOREIGN_KEY_VIOLATION
+     */
+    public void setConstraints(Set<String> names, boolean defers) {
+        try {
+            deferred = deferred.setting(names, defers).afterDue(current());
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    /** Puts off a check if its key is deferred. Only a statement of {@link #execute} can be followed by another one that mends the rows. */
+    boolean defer(TableConstraint.ForeignKey key, Consumer<CurrentItems> check) {
+        if (!takesStatements || !deferred.defers(key)) {
+            return false;
+        }
+        deferred = deferred.with(new DeferredChecks.Check(key, latest, check));
+        return true;
+    }
+
+    private synchronized TrackedItems withSpareChecks() {
+        TrackedItems all = items;
+        for (TrackedItem check : spareChecks) {
+            if (all.get(check.id()) == null) {
+                TrackedItems next = all.with(check, tables.indexed(check.id().table()));
+                if (limits().excess(next, lockCount()) != null) {
+                    break;
+                }
+                all = next;
+            }
+        }
+        return all;
+    }
+
+    private TransactionLimits limits() {
+        return new TransactionLimits(store.capabilities(), limit, maxHeapBytes, tables);
+    }
+
+    private boolean hasOnlyReadItsSnapshot() {
+        return isCompared && lockCount() == 0 && items.all().stream().allMatch(TrackedItem::isUnchanged);
+    }
+
+    private void releaseSnapshot() {
+        TransactionSnapshot own = snapshot;
+        if (own != null) {
+            own.release();
+        }
+    }
+
+    /** Ends the transaction without writing anything; may be called while a statement is executed. */
+    public void discard() {
+        ended = true;
+        releaseSnapshot();
+        TransactionLocks owner = locks;
+        if (owner != null) {
+            owner.close();
+        }
+    }
+
+    /** Whether it has written, locked or read anything that its commit depends on. */
+    public boolean hasWork() {
+        TransactionSnapshot own = snapshot;
+        TransactionLocks owner = locks;
+        return items.size() > 0 || (owner != null && owner.areInUse()) || (own != null && own.hasPages());
+    }
+
+    /** The items as the running statement has left them so far, for its constraints. */
+    public CurrentItems current() {
+        return new CurrentItems(store, this, latest);
+    }
+
+    // ---- for statements that lock rows ----
+
+    /** The owner of its locks. */
+    public synchronized TransactionLocks locks() {
+        TransactionLocks owner = locks;
+        if (owner == null) {
+            owner = owners.get();
+            locks = owner;
+        }
+        if (ended) {
+            owner.close();
+        }
+        return owner;
+    }
+
+    /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */
+    public void beginWrite(Execution execution) {
+        if (execution.options().transactions().locksWrites()) {
+            lockingOptions = execution.options();
+            writer = execution;
+        }
+    }
+
+    boolean locksWrites() {
+        return lockingOptions != null;
+    }
+
+    /** Takes the locks of writes, and returns those that are new. A deferred check takes them after its statement. */
+    List<Lock> lock(List<Lock> rows) {
+        return locks().lockForWrites(
+                        rows,
+                        Objects.requireNonNullElseGet(
+                                writer, () -> Execution.of(Objects.requireNonNull(lockingOptions))));
+    }
+
+    void releaseLocksSince(Savepoint savepoint, Predicate<Lock> which) {
+        TransactionLocks owner = locks;
+        if (owner != null) {
+            owner.releaseSince(savepoint.locks(), which);
+        }
+    }
+
+    /** A write whose condition was false has no use for its lock. */
+    private boolean needs(Lock lock) {
+        if (lock.key() == null) {
+            return items.writes(lock.table());
+        }
+        TrackedItem item = items.get(new ItemId(lock.table(), lock.key()));
+        return item != null && (lock.mode().isWeak() || !item.isOnlyRequired());
+    }
+
+    private int lockCount() {
+        TransactionLocks owner = locks;
+        return owner == null ? 0 : owner.items().count();
+    }
+
+    /**
+     * Checks that the commit has room for more locked rows, each of which takes two items.
+     *
+     * @throws StoreException if the transaction would become too large
+     */
+    public void requireRoomForLocks(int rows) {
+        TransactionLimits.checkLocks(store.capabilities(), limit, items.size() + lockCount() + 2L * rows);
+    }
+
+    /**
+     * Makes the commit depend on the whole of a locked item.
+     *
+     * @param item as it was read after the lock was taken, or null if there was none
+     */
+    public synchronized void keepLocked(ItemId id, @Nullable Item item) {
+        lockedItems.add(id);
+        TrackedItem known = tracked(id);
+        track((known == null ? TrackedItem.read(id, item) : known).showing(SeenAttributes.ALL));
+    }
+
+    // ---- for the stores of its statements ----
+
+    boolean hasEnded() {
+        return ended;
+    }
+
+    boolean checksReads() {
+        return isolation == Isolation.SERIALIZABLE;
+    }
+
+    /**
+     * The snapshot in which a SERIALIZABLE transaction reads items by key, or null for the current state. One that may write reads the current
+     * state until it reads a range.
+     */
+    @Nullable
+    Snapshot snapshotOfKeys() {
+        TransactionSnapshot own = snapshot;
+        return own != null && checksReads() && (isCompared || (isReadOnly && !ended)) ? open(own) : null;
+    }
+
+    /**
+     * The snapshot in which a SERIALIZABLE transaction reads a range of a table.
+     *
+     * @throws StoreException if the commit could not check the range
+     */
+    TransactionSnapshot snapshotOfRanges(String table) {
+        TransactionSnapshot own = snapshot;
+        if (own == null || !checksRanges || open(own) == null) {
+            throw TransactionRefusals.notPossible(
+                    "a SERIALIZABLE transaction reads items by their whole key only, because those can be"
+                            + " checked when it commits, and this statement reads more of table \"" + table
+                            + "\": give the whole key in WHERE, or take READ_COMMITTED");
+        }
+        return own;
+    }
+
+    /** All that the transaction sees has to be one state, so the items that it has read before must be the same in the snapshot. */
+    private @Nullable Snapshot open(TransactionSnapshot own) {
+        Snapshot opened = own.shared().get();
+        if (opened != null && !isCompared) {
+            changedItem = new ReadValidation(items.all().stream()
+                            .filter(item -> item.isRead() && item.onlyWrite() == null)
+                            .toList())
+                    .changedIn(new StoredItems(store, opened), tables);
+            isCompared = true;
+        }
+        ItemId changed = changedItem;
+        if (changed != null) {
+            QueryException conflict = changedBeforeSnapshot(changed);
+            throw new StoreException(ErrorCode.TRANSACTION_CONFLICT, String.valueOf(conflict.getMessage()), conflict);
+        }
+        return opened;
+    }
+
+    private QueryException changedBeforeSnapshot(ItemId id) {
+        return new QueryException(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "the item " + id.text(tables.used(id.table()).key())
+                        + ", which the transaction has read, was changed by another" + CommitFailures.AGAIN);
+    }
+
+    UsedTables tables() {
+        return tables;
+    }
+
+    /** The item if the transaction has read or written it. */
+    @Nullable
+    TrackedItem tracked(ItemId id) {
+        TrackedItem item = items.get(id);
+        return item == null || item.isOnlyRequired() ? null : item;
+    }
+
+    synchronized void require(ItemId id, Requirement requirement, long schemaVersion) {
+        TrackedItem known = items.get(id);
+        TrackedItem next = (known == null ? TrackedItem.unread(id) : known).requiring(requirement, schemaVersion);
+        if (known == null
+                || known.required() == null
+                || !Objects.equals(
+                        known.required().condition(),
+                        Objects.requireNonNull(next.required()).condition())) {
+            track(next);
+        }
+    }
+
+    synchronized void checkIfRoom(TrackedItem read) {
+        spareChecks = spareChecks.plus(read);
+    }
+
+    /** Keeps an item that was read, unless another thread has done so before; returns the one that is kept. */
+    synchronized TrackedItem trackRead(TrackedItem read) {
+        TrackedItem known = tracked(read.id());
+        if (known != null) {
+            return known;
+        }
+        track(read);
+        return read;
+    }
+
+    /**
+     * Keeps the new state of an item.
+     *
+     * @throws StoreException if the transaction would become too large
+     */
+    synchronized void track(TrackedItem item) {
+        ItemId id = item.id();
+        boolean isKept = checksReads() || lockedItems.contains(id);
+        TrackedItem old = isKept ? items.get(id) : null;
+        TrackedItems next = items.with(item, tables.indexed(id.table()));
+        limits().check(next, lockCount(), item);
+        items = next;
+        if (isKept && (old == null || !old.seen().equals(item.seen()))) {
+            keptReads.add(id);
+        }
+        if (item.onlyWrite() != null && item.isRead()) {
+            blindWrites = blindWrites.plus(id);
+        }
+    }
+
+    /** Notes that the program was shown attributes of an item; a cursor may do so when the transaction is over. */
+    @SuppressWarnings("ReferenceEquality") // the same object where all of them were known
+    synchronized void show(ItemId id, SeenAttributes attributes) {
+        TrackedItem item = items.get(id);
+        if (item != null && !ended) {
+            TrackedItem shown = item.showing(attributes);
+            if (shown != item) {
+                track(shown);
+            }
+        }
+    }
+
+    /**
+     * Makes the writes before a statement that reads conflict with other writers of their items. Programs write a row in
+     * order to lock it, and rely on what they read after that.
+     */
+    synchronized void pinWritesBefore(Savepoint statementBegin) {
+        PStack<ItemId> earlier = statementBegin.blindWrites();
+        earlier.forEach(id -> show(id, SeenAttributes.NONE));
+        // The list is longer if a cursor reads after later statements. Pinning an item again does no harm.
+        if (blindWrites.equals(earlier)) {
+            blindWrites = ConsPStack.empty();
+        }
+    }
+
+    /** When its first statement began, given when the present one did. */
+    public Instant start(Instant ofStatement) {
+        start = start == null ? ofStatement : start;
+        return start;
+    }
+}

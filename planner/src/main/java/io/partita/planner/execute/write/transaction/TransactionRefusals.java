@@ -1,0 +1,47 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+
+/** What a transaction refuses though the store below would not, as a store has to say it; {@link QueryException#of} unwraps it. */
+final class TransactionRefusals {
+    private TransactionRefusals() {}
+
+    /** The cause of a refusal for size. It says which limit was passed, without the cure, which differs with autocommit. */
+    private static final class Excess extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        Excess(String message) {
+            super(message, null, false, false);
+        }
+    }
+
+    static StoreException tooLarge(String excess, String cure) {
+        return of(QueryException.of(QueryErrorCode.TRANSACTION_TOO_LARGE, excess + ": " + cure, new Excess(excess)));
+    }
+
+    /** The limit that a transaction has passed, in words. */
+    static String excess(QueryException tooLarge) {
+        return tooLarge.getCause() instanceof Excess excess
+                ? excess.getMessage()
+                : "the store does not take its rows in one transaction";
+    }
+
+    /** The refusal of a statement with autocommit that neither fits into a transaction nor may be divided. */
+    static QueryException indivisible(String excess, String obstacle, String cure, QueryException cause) {
+        return QueryException.of(
+                QueryErrorCode.TRANSACTION_TOO_LARGE,
+                "the statement is too large (" + excess + "), and " + obstacle + ": " + cure,
+                cause);
+    }
+
+    static StoreException notPossible(String message) {
+        return of(new QueryException(QueryErrorCode.TRANSACTION_REFUSED, message));
+    }
+
+    private static StoreException of(QueryException refusal) {
+        return new StoreException(ErrorCode.NOT_SUPPORTED, refusal.getMessage(), refusal);
+    }
+}

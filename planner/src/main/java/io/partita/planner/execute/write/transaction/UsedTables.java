@@ -1,0 +1,79 @@
+package io.partita.planner.execute.write.transaction;
+
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The tables of a transaction, and how they were defined when it first used them. Safe to share between threads. */
+final class UsedTables {
+    private final Function<String, TableDescription> catalog;
+    private final Map<String, Use> uses = new ConcurrentHashMap<>();
+
+    private record Use(TableDescription description, Set<String> indexed) {}
+
+    UsedTables(Function<String, TableDescription> catalog) {
+        this.catalog = catalog;
+    }
+
+    /** The definition that the table has now. */
+    TableDefinition current(String table) {
+        return catalog.apply(table).definition();
+    }
+
+    /** The definition by which the items of the transaction were made. */
+    TableDefinition used(String table) {
+        return use(table).description().definition();
+    }
+
+    /** The partition keys of the global indexes of that definition. */
+    Set<String> indexed(String table) {
+        return use(table).indexed();
+    }
+
+    private Use use(String table) {
+        Use known = uses.get(table);
+        if (known != null) {
+            return known;
+        }
+        TableDescription description = catalog.apply(table);
+        Set<String> indexed = new HashSet<>();
+        for (IndexDefinition index : description.definition().indexes()) {
+            if (index.isGlobal()) {
+                indexed.add(index.key().partition().name());
+            }
+        }
+        return uses.computeIfAbsent(table, unused -> new Use(description, indexed));
+    }
+
+    /**
+     * Refuses a commit to a table that the catalog knows to be changed or replaced.
+     *
+     * @throws QueryException TRANSACTION_CONFLICT, or UNKNOWN_TABLE if the table is gone
+     */
+    void requireUnchanged(String table) {
+        TableDescription then = use(table).description();
+        TableDescription now;
+        try {
+            now = catalog.apply(table);
+        } catch (QueryException missing) {
+            throw missing.code() == QueryErrorCode.UNKNOWN_TABLE
+                    ? CommitFailures.ofMissingTable(Stream.of(table), missing)
+                    : missing;
+        }
+        if (now.schemaStatus().version() != then.schemaStatus().version()
+                || !now.definition().key().equals(then.definition().key())) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_CONFLICT,
+                    "the table \"" + table + "\" was altered or replaced during the transaction"
+                            + CommitFailures.AGAIN);
+        }
+    }
+}
