@@ -72,13 +72,13 @@
     <error-prone.version>2.42.0</error-prone.version>
     <fastcsv.version>4.3.1</fastcsv.version>
     <grpc.version>1.73.0</grpc.version>
-    <guava.version>33.4.8-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <h2.version>2.4.240</h2.version>
     <hikari.version>7.1.0</hikari.version>
     <ion.version>1.11.10</ion.version>
     <codemirror.version>5.65.16</codemirror.version>
     <selenium.version>4.53.0</selenium.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
     <javassist.version>3.30.2-GA</javassist.version>
     <jazzer.version>0.30.0</jazzer.version>
@@ -88,12 +88,15 @@
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
-    <netty.version>4.1.142.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <postgresql.version>42.7.13</postgresql.version>
     <prometheus.version>1.10.0</prometheus.version>
+    <!-- JRaft's messages are generated code of protobuf 3, which protobuf 4 does not support. That code is subject to
+         CVE-2022-3171 with every version of the library; docs/operations/cluster.md says how to protect a cluster. -->
+    <protobuf.version>3.25.8</protobuf.version>
     <re2j.version>1.8</re2j.version>
     <!-- LogPadding and LogRepair depend on these habits of RocksDB. LogAssumptionsTest checks most; read the release notes too.
          1. A new log is opened without O_APPEND, and only the committing thread writes it.
@@ -101,7 +104,7 @@
          3. Logs have only the record kinds 1 to 4. Compression and track_and_verify_wals add others.
          4. The file with the highest number is the live log. async_wal_precreate would end that.
          5. Sequence numbers have no gaps between two logs, as long as no store mixes logged and unlogged writes. -->
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <s3proxy.version>4.1.0</s3proxy.version>
     <slf4j.version>2.0.20</slf4j.version>
     <spring.version>7.1.0</spring.version>
@@ -132,7 +135,6 @@
     <jasperreports.version>7.0.6</jasperreports.version>
     <mybatis.version>3.6.0</mybatis.version>
     <spark.version>4.3.0</spark.version>
-    <netty-of-spark.version>4.2.13.Final</netty-of-spark.version>
 
     <assembly-plugin.version>3.7.1</assembly-plugin.version>
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
@@ -330,6 +332,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
       </dependency>
       <!-- Newer than what Calcite asks for, for its fixes. -->
       <dependency>

@@ -51,11 +51,6 @@
       <artifactId>jdbi3-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-tck-fixtures</artifactId>
       <scope>test</scope>

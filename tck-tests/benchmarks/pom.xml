@@ -86,10 +86,6 @@
       <artifactId>sqlite-jdbc</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-tck-cluster</artifactId>
     </dependency>

@@ -32,13 +32,6 @@
       <artifactId>dynamodb-streams-kinesis-adapter</artifactId>
       <version>${kinesis-adapter.version}</version>
       <scope>test</scope>
-      <exclusions>
-        <!-- The nodes run in the same JVM, and JRaft needs an older version. Only aggregated records of Kinesis need this one. -->
-        <exclusion>
-          <groupId>com.google.protobuf</groupId>
-          <artifactId>protobuf-java</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -79,11 +79,6 @@
       <artifactId>tpch</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-tck-fixtures</artifactId>
     </dependency>

@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>io.partita.tools.spark</module.name>
-    <netty.version>${netty-of-spark.version}</netty.version>
   </properties>
 
   <dependencies>

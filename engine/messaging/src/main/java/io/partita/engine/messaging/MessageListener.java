@@ -6,10 +6,11 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -51,8 +52,10 @@ public final class MessageListener implements AutoCloseable {
             Executor executor,
             MessagingOptions options,
             LongSupplier nanoTime) {
-        EventLoopGroup loops =
-                new NioEventLoopGroup(SocketMessenger.threads(), new DefaultThreadFactory("partita-listener", true));
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+                SocketMessenger.threads(),
+                new DefaultThreadFactory("partita-listener", true),
+                NioIoHandler.newFactory());
         ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
         ListenerState listenerState = new ListenerState(handler, executor, options, nanoTime);
         ChannelFuture bound = new ServerBootstrap()

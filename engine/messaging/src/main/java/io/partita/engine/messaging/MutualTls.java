@@ -77,6 +77,7 @@ public final class MutualTls {
                 .build();
         SslContext connecting = SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)
+                .endpointIdentificationAlgorithm(null)
                 .keyManager(keys)
                 .trustManager(trust)
                 .protocols(PROTOCOLS)

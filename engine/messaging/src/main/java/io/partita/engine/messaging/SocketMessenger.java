@@ -1,7 +1,8 @@
 package io.partita.engine.messaging;
 
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import io.partita.engine.api.Pending;
@@ -38,7 +39,8 @@ public final class SocketMessenger implements Messenger, AutoCloseable {
 
     private SocketMessenger(MessagingOptions options, LongSupplier nanoTime) {
         this.limits = options.limits();
-        this.loops = new NioEventLoopGroup(threads(), new DefaultThreadFactory("partita-messages", true));
+        this.loops = new MultiThreadIoEventLoopGroup(
+                threads(), new DefaultThreadFactory("partita-messages", true), NioIoHandler.newFactory());
         this.names = new ThreadPoolExecutor(
                 1,
                 1,

@@ -7,7 +7,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
@@ -70,12 +71,14 @@ public final class HttpListener implements AutoCloseable {
             @Nullable Certificates certificates,
             @Nullable Upgrades upgrades)
             throws IOException {
-        EventLoopGroup acceptor = new NioEventLoopGroup(1, new DefaultThreadFactory("partita-accept", true));
+        EventLoopGroup acceptor = new MultiThreadIoEventLoopGroup(
+                1, new DefaultThreadFactory("partita-accept", true), NioIoHandler.newFactory());
         // Half of the processors: with as many loops as processors, loops and workers interrupt each other, and the
         // slowest requests take three times as long for a tenth more of them.
-        EventLoopGroup loops = new NioEventLoopGroup(
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                new DefaultThreadFactory("partita-http", true));
+                new DefaultThreadFactory("partita-http", true),
+                NioIoHandler.newFactory());
         WorkerPool workers =
                 new WorkerPool(limits.workers(), limits.waiting(), new DefaultThreadFactory("partita-worker", true));
         Connections connections = new Connections(limits);
