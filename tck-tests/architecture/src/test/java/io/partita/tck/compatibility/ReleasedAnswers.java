@@ -68,7 +68,10 @@ final class ReleasedAnswers {
         while (result.next()) {
             StringJoiner row = new StringJoiner(",");
             for (int i = 1; i <= result.getMetaData().getColumnCount(); i++) {
-                row.add(result.getString(i));
+                // The files spell truth values out, which getString does not in the dialect postgresql.
+                boolean isTruth =
+                        Boolean.class.getName().equals(result.getMetaData().getColumnClassName(i));
+                row.add(isTruth ? String.valueOf(result.getObject(i)) : result.getString(i));
             }
             rows.add(row.toString());
         }
