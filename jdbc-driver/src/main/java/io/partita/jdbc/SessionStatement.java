@@ -628,6 +628,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
                             () -> session().engine().prepare(text, session().options()));
             boolean explains = query.plan() instanceof Plan.Reading
                     || query.plan() instanceof Plan.Locking
+                    || query.plan() instanceof Plan.Staged
                     || query.plan() instanceof Plan.Writing;
             return explains
                     ? connection
