@@ -52,13 +52,23 @@
     <module>tck-tests/faults</module>
     <module>tck-tests/architecture</module>
     <module>tck-tests/benchmarks</module>
+    <module>tck-tests/summary</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
+    <!-- A regular expression that limits the native libraries of RocksDB in the jars, such as linux64. -->
+    <platforms>.*</platforms>
+    <!-- A commit. The formatter then sees only the files that differ from it. -->
+    <format.since>NONE</format.since>
     <tests.compiler.level>1</tests.compiler.level>
+    <tests.level>verify</tests.level>
+    <!-- The tags of the tests that the levels ci and all add. docs/internals/development.md describes them. -->
+    <tags.ci>ci,cluster,postgresql</tags.ci>
+    <tags.all>extended,clients,dynalite</tags.all>
+    <excludedGroups>${tags.ci},${tags.all}</excludedGroups>
 
     <aircompressor.version>2.0.3</aircompressor.version>
     <antlr.version>4.13.2</antlr.version>
@@ -656,31 +666,14 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>${compiler-plugin.version}</version>
           <configuration>
-            <!-- Loads Error Prone once for all modules; as a plugin of javac it would start anew for each. -->
-            <compilerId>javac-with-errorprone</compilerId>
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
               <arg>-proc:none</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
             </compilerArgs>
           </configuration>
-          <dependencies>
-            <dependency>
-              <groupId>org.codehaus.plexus</groupId>
-              <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <version>${plexus-compiler.version}</version>
-            </dependency>
-            <dependency>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -691,8 +684,13 @@
             <environmentVariables>
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
             </environmentVariables>
-            <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+            <systemPropertyVariables>
+              <tests.level>${tests.level}</tests.level>
+              <maven.repository>${settings.localRepository}</maven.repository>
+            </systemPropertyVariables>
+            <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves.
+                 The processes that tests start still verify bytecode. -->
+            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -725,6 +723,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless.version}</version>
           <configuration>
+            <ratchetFrom>${format.since}</ratchetFrom>
             <java>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
@@ -758,14 +757,64 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Only the tests that CI runs after mvn verify. -->
+      <id>ci</id>
+      <properties>
+        <tests.level>ci</tests.level>
+        <groups>scaled,${tags.ci}</groups>
+        <excludedGroups>${tags.all}</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Every test, with all its repetitions. -->
+      <id>all</id>
+      <properties>
+        <tests.level>all</tests.level>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The formatter's check and Error Prone. Error Prone sees only what is compiled, so run clean first. -->
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Loads Error Prone once for all modules; as a plugin of javac it would start anew for each. -->
+              <compilerId>javac-with-errorprone</compilerId>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
+              </compilerArgs>
+            </configuration>
+            <dependencies>
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>${plexus-compiler.version}</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${error-prone.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Adapters, examples and tests that download large tools. -->
       <id>tools</id>
@@ -793,7 +842,6 @@
       <id>quick</id>
       <properties>
         <skipTests>true</skipTests>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <plugins>
@@ -805,7 +853,6 @@
                 <arg>-Xlint:none</arg>
                 <arg>-proc:none</arg>
               </compilerArgs>
-              <compilerId>javac</compilerId>
             </configuration>
             <executions>
               <execution>

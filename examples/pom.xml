@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>io.partita.examples</module.name>
-    <excluded.postgresql>postgresql</excluded.postgresql>
   </properties>
 
   <dependencies>
@@ -97,26 +96,4 @@
       </exclusions>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${excluded.postgresql}</excludedGroups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <!-- Needs Debian's package postgresql. -->
-      <id>postgresql</id>
-      <properties>
-        <excluded.postgresql>none</excluded.postgresql>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -304,6 +304,7 @@
                   <artifact>org.rocksdb:rocksdbjni</artifact>
                   <excludes>
                     <!-- The natives that stay: Linux with glibc (x64, ARM), macOS (x64, ARM), Windows. -->
+                    <exclude>%regex[librocksdbjni-(?!(${platforms})[.]).*]</exclude>
                     <exclude>librocksdbjni-linux32*.so</exclude>
                     <exclude>librocksdbjni-*-musl.so</exclude>
                     <exclude>librocksdbjni-linux-ppc64le.so</exclude>

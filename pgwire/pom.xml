@@ -14,9 +14,6 @@
 
   <properties>
     <module.name>io.partita.pgwire</module.name>
-    <excluded.clients>clients</excluded.clients>
-    <excluded.postgresql>postgresql</excluded.postgresql>
-    <excludedGroups>${excluded.clients},${excluded.postgresql}</excludedGroups>
   </properties>
 
   <dependencies>
@@ -45,19 +42,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>clients</id>
-      <properties>
-        <excluded.clients>none</excluded.clients>
-      </properties>
-    </profile>
-    <profile>
-      <id>postgresql</id>
-      <properties>
-        <excluded.postgresql>none</excluded.postgresql>
-      </properties>
-    </profile>
-  </profiles>
 </project>

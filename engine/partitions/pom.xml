@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.partita.engine.partitions</module.name>
-    <!-- These tests mostly wait, and many modules wait for them. -->
+    <!-- Most other modules wait for the tests of this one. -->
     <forkCount>2</forkCount>
   </properties>
 

@@ -104,21 +104,12 @@
 
   <properties>
     <module.name>io.partita.engine.remote</module.name>
-    <!-- These tests mostly wait, and many modules wait for them. -->
+    <!-- Most other modules wait for the tests of this one. -->
     <forkCount>2</forkCount>
-    <!-- The other implementation needs Node.js: -Pdynalite. -->
-    <tests.excluded>dynalite</tests.excluded>
   </properties>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${tests.excluded}</excludedGroups>
-        </configuration>
-      </plugin>
       <plugin>
         <!-- Other modules test against the other implementation too. -->
         <groupId>org.apache.maven.plugins</groupId>
@@ -140,13 +131,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>dynalite</id>
-      <properties>
-        <tests.excluded/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

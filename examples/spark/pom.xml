@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.partita.examples.spark</module.name>
+    <!-- A profile adds this module, so its tests need no tag to run in CI. -->
+    <groups/>
   </properties>
 
   <dependencies>

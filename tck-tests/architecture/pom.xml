@@ -14,7 +14,6 @@
 
   <properties>
     <module.name>io.partita.tck.architecture</module.name>
-    <excludedGroups>clients</excludedGroups>
   </properties>
 
   <dependencies>
@@ -92,12 +91,6 @@
   </dependencies>
 
   <profiles>
-    <profile>
-      <id>clients</id>
-      <properties>
-        <excludedGroups/>
-      </properties>
-    </profile>
     <profile>
       <id>tools</id>
       <dependencies>

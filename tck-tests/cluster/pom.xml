@@ -14,8 +14,6 @@
 
   <properties>
     <module.name>io.partita.tck.cluster</module.name>
-    <!-- Nodes that come and go take a minute: with the profile cluster. -->
-    <excluded.cluster>cluster</excluded.cluster>
   </properties>
 
   <dependencies>
@@ -43,31 +41,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <excludedGroups>${excluded.cluster}</excludedGroups>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <profile>
-      <id>short-cluster</id>
-      <properties>
-        <excluded.cluster>extended</excluded.cluster>
-      </properties>
-    </profile>
-    <profile>
-      <id>cluster</id>
-      <properties>
-        <excluded.cluster>none</excluded.cluster>
-      </properties>
-    </profile>
-  </profiles>
 </project>

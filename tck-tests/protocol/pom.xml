@@ -17,8 +17,6 @@
     <aws-sdk-javascript.version>3.1189.0</aws-sdk-javascript.version>
     <!-- Debian's own, because that is where its package python3-boto3 goes. -->
     <clients.python>/usr/bin/python3</clients.python>
-    <!-- Tests that need other people's clients run where these are installed: -Pclients. -->
-    <excludedGroups>clients</excludedGroups>
   </properties>
 
   <dependencies>
@@ -66,7 +64,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excludedGroups}</excludedGroups>
           <systemPropertyVariables>
             <aws-sdk-javascript.version>${aws-sdk-javascript.version}</aws-sdk-javascript.version>
             <clients.python>${clients.python}</clients.python>
@@ -75,13 +72,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>clients</id>
-      <properties>
-        <excludedGroups/>
-      </properties>
-    </profile>
-  </profiles>
 </project>

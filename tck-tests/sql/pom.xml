@@ -14,17 +14,8 @@
 
   <properties>
     <module.name>io.partita.tck.sql</module.name>
-    <!-- The other implementation needs Node.js: -Pdynalite. -->
-    <!-- Tags of tests that a profile of the same name takes in. -->
-    <excluded.dynalite>dynalite</excluded.dynalite>
-    <excluded.cluster>cluster</excluded.cluster>
-    <excluded.postgresql>postgresql</excluded.postgresql>
-    <excluded.psql>psql</excluded.psql>
-    <excluded.clients>clients</excluded.clients>
-    <golden.turns>true</golden.turns>
     <!-- This module takes longest, and most of its tests use one thread. -->
-    <sql.forks>2</sql.forks>
-    <forkCount>${sql.forks}</forkCount>
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -90,51 +81,12 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <excludedGroups>${excluded.dynalite},${excluded.cluster},${excluded.postgresql},${excluded.psql},${excluded.clients}</excludedGroups>
           <systemPropertyVariables>
             <!-- Recorded plans must not change because a slow run learns the sizes of its tables half-way. -->
             <partita.refreshMillis>86400000</partita.refreshMillis>
-            <golden.turns>${golden.turns}</golden.turns>
           </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>short-cluster</id>
-      <properties>
-        <excluded.cluster>extended</excluded.cluster>
-      </properties>
-    </profile>
-    <profile>
-      <id>dynalite</id>
-      <properties>
-        <excluded.dynalite>none</excluded.dynalite>
-      </properties>
-    </profile>
-    <profile>
-      <id>cluster</id>
-      <properties>
-        <excluded.cluster>none</excluded.cluster>
-        <golden.turns>false</golden.turns>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Needs Debian's package postgresql. -->
-      <id>postgresql</id>
-      <properties>
-        <excluded.postgresql>none</excluded.postgresql>
-        <excluded.psql>none</excluded.psql>
-      </properties>
-    </profile>
-    <profile>
-      <id>clients</id>
-      <properties>
-        <excluded.psql>none</excluded.psql>
-        <excluded.clients>none</excluded.clients>
-      </properties>
-    </profile>
-  </profiles>
 </project>

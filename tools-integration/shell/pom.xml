@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.partita.shell</module.name>
+    <!-- Most other modules wait for the tests of this one. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -138,6 +140,7 @@
                   <!-- Of the native libraries, those of the usual machines; the others are 60 MB. -->
                   <artifact>org.rocksdb:rocksdbjni</artifact>
                   <excludes>
+                    <exclude>%regex[librocksdbjni-(?!(${platforms})[.]).*]</exclude>
                     <exclude>librocksdbjni-linux32*</exclude>
                     <exclude>librocksdbjni-linux-ppc64le*</exclude>
                     <exclude>librocksdbjni-linux-riscv64*</exclude>
@@ -181,6 +184,7 @@
             <configuration>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:ArchiveClassesAtExit=${project.build.directory}/partita.jsa</argument>
                 <argument>-jar</argument>
                 <argument>${project.build.directory}/partita.jar</argument>

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Maven builds an application with its own versions of our libraries, and runs the tests of the manual against {@code partita-test}. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class ApplicationIT {
     private static final String PAGE = "docs/clients/testing.md";
     private static final Path APPLICATION = Path.of("src/test/application");

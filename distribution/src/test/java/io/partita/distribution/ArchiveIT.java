@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The archive is unpacked in a path with a space. The tests call its command through a symbolic link. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class ArchiveIT {
     private static final String NAME = "partita-" + Checkout.VERSION;
     private static final String PAGE = "docs/start/install.md";

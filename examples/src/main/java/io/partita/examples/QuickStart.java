@@ -1,11 +1,13 @@
 package io.partita.examples;
 
+import io.partita.jdbc.PartitaDriver;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.terminal.StandardStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +69,21 @@ public final class QuickStart {
         output.println("Or browse it and design tables in the workbench:");
         output.println();
         output.println("   ./partita workbench " + directory);
+        output.println();
+        output.println("Or open it in DBeaver, IntelliJ or another tool for JDBC, one program at a time:");
+        output.println();
+        output.println("   jar     " + driverJar());
+        output.println("   class   " + PartitaDriver.class.getName());
+        output.println("   URL     jdbc:partita:file:" + directory.toAbsolutePath());
         output.flush();
+    }
+
+    private static Path driverJar() {
+        return Path.of(URI.create(PartitaDriver.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toString()));
     }
 
     /** Loads beside the directory and moves the result there, so that what is there is complete. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -63,6 +64,7 @@ class BoundsTest {
 
     @ParameterizedTest
     @MethodSource("nested")
+    @Tag("ci")
     void aDeeperStatementIsRefused(String open, String inside, String close, int levels) {
         int times = StatementParser.MAX_DEPTH / levels + 1;
 

@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.SortItem;
 import io.partita.parser.syntax.Statement;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.util.Arrays;
 import java.util.Set;
@@ -26,7 +27,7 @@ class RoundTripTest {
 
     @Test
     void randomTrees() {
-        for (long seed : Seeds.several(STATEMENTS).toArray()) {
+        for (long seed : Seeds.several(Level.pick(500, STATEMENTS)).toArray()) {
             Statement statement = new RandomStatements(seed).statement();
             String printed = StatementFormatter.format(statement);
             assertThat(shapeOf(printed, seed)).as("seed %d: %s", seed, printed).isEqualTo(Shape.of(statement));

@@ -12,7 +12,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Needs PostgreSQL, so only the profile {@code postgresql} compiles and runs it. */
+/** Needs PostgreSQL, so only the profiles {@code ci} and {@code all} run it. */
 @Tag("postgresql")
 class RelationalSyncTest {
     private static final String ALL = "SELECT id, name, version, origin FROM customers WHERE NOT deleted ORDER BY id";

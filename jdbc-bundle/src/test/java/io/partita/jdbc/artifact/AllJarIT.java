@@ -24,6 +24,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -127,6 +128,7 @@ class AllJarIT {
     }
 
     @Test
+    @Tag("ci")
     void reachesEndpointsFromAJvmThatHasNothingElse(@TempDir Path directory) throws Exception {
         try (EndpointServer first = new EndpointServer(directory.resolve("first"), null);
                 EndpointServer second = new EndpointServer(directory.resolve("second"), null)) {
@@ -153,6 +155,7 @@ class AllJarIT {
     }
 
     @Test
+    @Tag("ci")
     void worksAfterOlderVersionsOfItsLibraries(@TempDir Path directory) throws Exception {
         String jars = MAVEN_JAR.resolveSibling("neighbours") + File.separator + "*" + File.pathSeparator + MAVEN_JAR;
         Path data = directory.resolve("data");
@@ -171,6 +174,7 @@ class AllJarIT {
     }
 
     @Test
+    @Tag("ci")
     void needsRocksDbOnlyForADatabaseOnDisk(@TempDir Path directory) throws Exception {
         List<String> lines = printed(
                         MAVEN_JAR.toString(),

@@ -9,10 +9,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who asks no endpoint does not pay for its client. */
+@Tag("ci")
 class LoadedClassesTest {
     private static final List<String> CLIENT = List.of("software.amazon.awssdk.", "org.apache.hc.", "io.netty.");
 
@@ -46,6 +48,7 @@ class LoadedClassesTest {
         Path log = directory.resolve("classes");
         ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-Xlog:class+load:file=" + log + ":none",
                         "-cp",
                         System.getProperty("java.class.path"),

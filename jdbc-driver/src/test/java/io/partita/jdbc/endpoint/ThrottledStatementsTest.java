@@ -16,12 +16,14 @@ import java.sql.SQLTransientException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Long statements on a table that has too few units slow down and finish, embedded and through a server. */
 @Timeout(120)
+@Tag("ci")
 class ThrottledStatementsTest {
     private static final int ROWS = 300;
 

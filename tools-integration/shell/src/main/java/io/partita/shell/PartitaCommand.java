@@ -79,7 +79,7 @@ public final class PartitaCommand implements Runnable {
     }
 
     /** The command, with all that these arguments can reach. */
-    static CommandLine commandLine(String... arguments) {
+    public static CommandLine commandLine(String... arguments) {
         CommandLine command = withSubcommands(arguments)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(new UsageFailures())

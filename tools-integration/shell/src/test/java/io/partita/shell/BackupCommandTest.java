@@ -25,10 +25,12 @@ import java.util.Comparator;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a directory whose archive is elsewhere, and its restore when the directory is lost. */
+@Tag("ci")
 final class BackupCommandTest {
     @TempDir
     private Path directory;

@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 /** {@code partita cluster demo} as a user starts it: three processes, one of which is killed while it is written to. */
 @Timeout(180)
+@Tag("ci")
 class ClusterDemoTest {
     private static final Pattern READY = Pattern.compile("Node ([a-z]) is ready \\(process ([0-9]+)\\)\\.");
     private static final Pattern URL = Pattern.compile("JDBC: +(jdbc:\\S+)");

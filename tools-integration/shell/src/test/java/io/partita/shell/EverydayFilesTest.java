@@ -8,6 +8,7 @@ import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,11 +25,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports and exports files that invite a wrong guess, embedded and through a server. */
 @ParameterizedClass
-@ValueSource(booleans = {false, true})
+@MethodSource("ways")
 class EverydayFilesTest {
     private static final String USER = "{'PutRequest':{'Item':{'id':{'S':'u1'}}}}";
     private static final String ORDER = "{'PutRequest':{'Item':{'id':{'S':'o1'}}}}";
@@ -43,6 +45,10 @@ class EverydayFilesTest {
 
     EverydayFilesTest(boolean isServed) {
         url = isServed ? "http://127.0.0.1:" + server.address().getPort() : "mem:EverydayFilesTest";
+    }
+
+    static Stream<Boolean> ways() {
+        return Stream.of(false, true).limit(Level.pick(1, 2));
     }
 
     @BeforeAll

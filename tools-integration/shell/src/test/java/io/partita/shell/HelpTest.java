@@ -53,7 +53,8 @@ class HelpTest {
     void examplesAreUnderstood() {
         assertThat(CommandExamples.LINES).allSatisfy(line -> {
             String[] words = line.substring("partita ".length()).split(" ", -1);
-            assertThat(PartitaCommand.commandLine().parseArgs(words).errors()).isEmpty();
+            assertThat(PartitaCommand.commandLine(words).parseArgs(words).errors())
+                    .isEmpty();
         });
     }
 }

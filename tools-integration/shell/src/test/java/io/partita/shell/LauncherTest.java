@@ -12,6 +12,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a copy of the script {@code partita} through a relative link in another directory. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class LauncherTest {
     @TempDir
     private Path directory;

@@ -12,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The options of the gateway and of {@code --pg-port}, as an operator types them. */
 @Timeout(300)
+@Tag("ci")
 class PostgresqlPortTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

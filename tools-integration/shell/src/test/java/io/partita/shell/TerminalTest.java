@@ -1,16 +1,18 @@
 package io.partita.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A person at a terminal: what they see of what they type, and what is remembered until the next time. */
+@Tag("ci")
 class TerminalTest {
     private static final String PROMPT = "partita> ";
     private static final String CONTINUED = "    ...> ";
@@ -21,7 +23,7 @@ class TerminalTest {
 
     @BeforeEach
     void needsTerminals() {
-        assumeTrue(PseudoTerminal.isThere(), "there is no script(1) of util-linux");
+        Prerequisite.require(PseudoTerminal.isThere(), "script(1) of util-linux");
     }
 
     @Test

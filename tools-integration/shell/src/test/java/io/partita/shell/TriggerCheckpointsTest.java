@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a trigger continues, and what it reports as lost, while the shards of Amazon come and go. */
+@Tag("ci")
 final class TriggerCheckpointsTest {
     private static final Pattern NUMBER = Pattern.compile("\"SequenceNumber\":\"([0-9]+)\"");
 

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Triggers on a directory, with real commands and a real HTTP server. One item has five changes, so one shard has them all. */
+@Tag("ci")
 final class TriggerCommandTest {
     private static final Pattern NEW_NUMBER = Pattern.compile("\"NewImage\":\\{.*?\"n\":\\{\"N\":\"([0-9]+)\"");
 

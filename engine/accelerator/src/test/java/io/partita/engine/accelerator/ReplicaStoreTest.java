@@ -20,10 +20,12 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.tck.fixtures.Eventually;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract through a replica, whose writes go to the primary as messages. */
+@Tag("ci")
 final class ReplicaStoreTest extends ItemStoreContract {
     @TempDir
     private static Path directory;

@@ -21,6 +21,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,7 @@ final class RacesOfCacheTest {
 
     @Test
     void theCacheNeverKeepsAnOlderValue() {
-        Seeds.orElse(LongStream.rangeClosed(1, 25)).forEach(seed -> {
+        Seeds.orElse(LongStream.rangeClosed(1, Level.pick(4, 25))).forEach(seed -> {
             ScheduledExecutorService background = Executors.newSingleThreadScheduledExecutor();
             background.shutdown();
             try (SlowStore slow = new SlowStore(null)) {

@@ -16,10 +16,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A leader that hands over decides its commands first, so no writer is left with an unknown outcome. */
+@Tag("ci")
 final class HandoverTest {
 
     private static final int HANDOVERS = 300;

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * to its value, is higher than all that were acknowledged before it began, and is seen by every strong read that
  * begins afterwards, at whichever member.
  */
+@Tag("ci")
 class LeaderMovesTest {
     private static final int WRITERS = 4;
     private static final int MOVES = 6;

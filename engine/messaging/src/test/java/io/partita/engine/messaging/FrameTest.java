@@ -32,7 +32,7 @@ class FrameTest {
     }
 
     private static Random random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new Random(seed);
     }
 

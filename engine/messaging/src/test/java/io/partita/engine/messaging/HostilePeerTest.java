@@ -30,7 +30,7 @@ class HostilePeerTest {
     private static final String CLUSTER = Exchange.OPTIONS.cluster();
 
     private static Random random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new Random(seed);
     }
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class MessengerTest {
     private static Random random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new Random(seed);
     }
 

@@ -9,9 +9,11 @@ import io.partita.tck.fixtures.TestCertificate;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class MutualTlsTest {
     private static final String PASSWORD = TestCertificate.PASSWORD;
 

@@ -48,9 +48,11 @@ import org.gaul.s3proxy.blobstore.BlobStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The client against S3Proxy, a server of the S3 protocol that runs in this JVM. */
+@Tag("ci")
 final class S3ObjectsTest implements ObjectStoreContract {
     private static final String KEY = "local-key";
     private static final String SECRET = "local-secret";

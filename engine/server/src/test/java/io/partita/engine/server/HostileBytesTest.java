@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(120)
 class HostileBytesTest {
-    private static final long SEED = Seeds.fresh();
-    private static final int CONNECTIONS = 2_000;
+    private static final long SEED = Seeds.one();
+    private static final int CONNECTIONS = Level.pick(500, 2_000);
     private static final List<String> TARGETS = List.of(
             "CreateTable",
             "PutItem",

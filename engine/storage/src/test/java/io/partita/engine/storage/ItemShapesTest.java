@@ -39,7 +39,7 @@ class ItemShapesTest {
             "y".repeat(129),
             "日本".repeat(12));
 
-    private final Random random = new Random(Seeds.fresh());
+    private final Random random = new Random(Seeds.one());
 
     private List<String> someNames() {
         List<String> names = new ArrayList<>(NAMES);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** The quick ways for numbers whose digits fit a long give what BigDecimal gives. */
 class ShortNumbersTest {
-    private final Random random = new Random(Seeds.fresh());
+    private final Random random = new Random(Seeds.one());
 
     /** Mostly near the edges of a long, and with zeros at the end. */
     private BigDecimal number() {

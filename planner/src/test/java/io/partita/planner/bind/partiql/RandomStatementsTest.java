@@ -19,6 +19,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.service.PartiqlService;
 import io.partita.planner.testing.Bench;
+import io.partita.tck.fixtures.Level;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * asked for, and a scan exactly where nothing pins the partition key.
  */
 class RandomStatementsTest {
-    private static final int STATEMENTS = 1500;
+    private static final int STATEMENTS = Level.pick(300, 1500);
 
     private static final Set<String> REFUSALS = Set.of(
             "Overlapping conditions with range keys are not supported in where clause",

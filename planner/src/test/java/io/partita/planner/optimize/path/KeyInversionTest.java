@@ -123,7 +123,7 @@ class KeyInversionTest {
     /** Random keys qualify before exactly where they do after, as the comparisons of the language have it. */
     @Test
     void theSameKeysQualifyBeforeAndAfter() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         int changed = 0;
         int qualified = 0;

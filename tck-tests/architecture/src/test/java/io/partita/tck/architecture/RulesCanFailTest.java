@@ -10,10 +10,12 @@ import com.tngtech.archunit.lang.ArchRule;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Each kind of rule fails on a small house that breaks it. */
+@Tag("ci")
 class RulesCanFailTest {
     private static final House BROKEN = new House(RulesCanFailTest.class.getPackageName() + ".broken");
 

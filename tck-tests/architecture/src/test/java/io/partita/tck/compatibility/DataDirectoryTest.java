@@ -16,6 +16,7 @@ import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.fixtures.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -31,11 +32,14 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Data directories that releases have written: each opens, has everything, and can be written to. */
@@ -115,6 +119,7 @@ class DataDirectoryTest {
 
     /** The buckets of its table wide are split. */
     @Test
+    @Tag("extended")
     void ofAClusterWithOrderedKeys() throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.startAt("ordered.tgz", List.of(8243, 8246, 8249));
@@ -213,6 +218,7 @@ class DataDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void ofAServerWithAUser() throws Exception {
         Released.unpack("server.tgz", directory);
         try (PartitaProcess server =
@@ -235,6 +241,7 @@ class DataDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void ofAClusterOfThreeNodes() throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.start();
@@ -262,6 +269,7 @@ class DataDirectoryTest {
         "0.3.0, PTKAGQDZEX3RVQUPDYPR, GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E",
         "0.4.0, PTKAI2CZ3KR6UUME3MUP, V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"
     })
+    @Tag("ci")
     void ofAServerGivesTheAnswersOfItsRelease(String release, String key, String secret) throws Exception {
         Released.unpack(release + "/server.tgz", directory);
         try (PartitaProcess server =
@@ -272,12 +280,17 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    @MethodSource("releasesOfClusters")
+    @Tag("ci")
     void ofAClusterGivesTheAnswersOfItsRelease(String release) throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.startAt(release + "/cluster.tgz", List.of(8223, 8226, 8229));
             checkAnswers(release, cluster.url(), Map.of());
         }
+    }
+
+    static Stream<String> releasesOfClusters() {
+        return Stream.of("0.4.0", "0.3.0", "0.2.0").limit(Level.pick(1, Integer.MAX_VALUE));
     }
 
     private static void checkAnswers(String release, String url, Map<String, String> credentials) throws Exception {

@@ -1,7 +1,6 @@
 package io.partita.tck.compatibility;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -48,9 +47,9 @@ final class ReleasedCluster implements AutoCloseable {
 
     /** Starts nodes that know each other at fixed ports of 127.0.0.1. Skips the test if another program has one. */
     void startAt(String archive, List<Integer> ports) throws IOException, InterruptedException {
-        assumeTrue(
+        Prerequisite.require(
                 areFree("127.0.0.1", ports.stream().flatMapToInt(port -> IntStream.range(port, port + PORTS))),
-                "the nodes of " + archive + " need the ports " + ports + " and the one after each");
+                "the ports " + ports + " and the one after each, to open " + archive);
         Released.unpack(archive, directory);
         startNodes(
                 "127.0.0.1",

@@ -16,12 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Keys with the times that release 0.3.0 stored: rows 1 and 3 have local times, and rows 2 and 4 instants. MakeTimeKeys.java wrote them. */
+@Tag("ci")
 class StoredTimeKeysTest {
     private static final List<String> TABLES = List.of("single", "plain", "packed", "guarded", "indexed");
     private static final String BY_TIME = " WHERE k = 1 AND j = 1 AND at ";

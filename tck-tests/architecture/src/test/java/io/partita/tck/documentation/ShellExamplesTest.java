@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
+import io.partita.tck.architecture.Repository;
 import io.partita.tck.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The commands of the pages, typed into a shell as they stand there, in an empty folder for each page. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ShellExamplesTest {
     /** Stands in the output before what an example prints. */
     private static final String SEPARATOR = "\u001e";
@@ -99,6 +101,16 @@ class ShellExamplesTest {
                 .replaceAll("\\b9100\\b", String.valueOf(FreePorts.consecutive(3)));
     }
 
+    /** If this build has packaged the command, its archive of classes lets each example start sooner. */
+    private static String classes() {
+        String classPath = System.getProperty("java.class.path");
+        Path built = Repository.root().resolve("tools-integration/shell/target");
+        return classPath.contains(built + "/partita-shell-")
+                ? "'-XX:SharedArchiveFile=%1$s/partita.jsa' '-Xlog:cds*=off' -cp '%1$s/partita.jar:%2$s'"
+                        .formatted(built, classPath)
+                : "-cp '" + classPath + "'";
+    }
+
     /** Makes {@code partita}, {@code java} and {@code mvn} run the classes under test, and servers go on while the next commands run. */
     private static String prelude() throws IOException {
         try (var text = ShellExamplesTest.class.getResourceAsStream("prelude.sh")) {
@@ -107,7 +119,7 @@ class ShellExamplesTest {
                             "@JAVA@",
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString())
-                    .replace("@CLASSPATH@", System.getProperty("java.class.path"))
+                    .replace("@CLASSES@", classes())
                     .replace("@MAVEN@", PageProject.class.getName())
                     .replace("@PYTHON@", System.getProperty("clients.python", "/usr/bin/python3"))
                     .replace("@COMMAND@", PartitaCommand.class.getName());

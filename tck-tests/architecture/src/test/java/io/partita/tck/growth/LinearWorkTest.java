@@ -19,6 +19,7 @@ import java.util.ServiceLoader;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Four times the literals, over four times the rows, take about four times the steps and the allocated bytes.
  * {@code -Dgrowth.literals=60000} is the large run.
  */
+@Tag("ci")
 class LinearWorkTest {
     private static final int LITERALS = Integer.getInteger("growth.literals", 2_000);
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();

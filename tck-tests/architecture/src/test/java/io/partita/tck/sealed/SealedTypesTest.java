@@ -7,11 +7,13 @@ import io.partita.tck.architecture.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every case of a sealed type has its handler, which the compiler of Java 17 does not check. */
+@Tag("ci")
 class SealedTypesTest {
     private static final String LIST = "tck-tests/architecture/src/test/resources/sealed-types.txt";
 

@@ -1,7 +1,7 @@
 set -e -o pipefail
 trap 'echo "failed: $BASH_COMMAND" >&2' ERR
 
-run() { '@JAVA@' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '@CLASSPATH@' "$@"; }
+run() { '@JAVA@' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC @CLASSES@ "$@"; }
 
 # Servers answer in the background, so that the next commands find them.
 partita() {
@@ -15,7 +15,7 @@ servers=()
 serve() {
   local output line
   case " $* " in *' --port'*) ;; *) set -- "$@" --port 8000 ;; esac
-  exec {output}< <(exec '@JAVA@' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '@CLASSPATH@' @COMMAND@ "$@" 2>&1)
+  exec {output}< <(exec '@JAVA@' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC @CLASSES@ @COMMAND@ "$@" 2>&1)
   servers+=($!)
   while read -r line <&"$output"; do
     printf '%s\n' "$line" >&2

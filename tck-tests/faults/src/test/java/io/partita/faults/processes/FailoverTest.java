@@ -2,6 +2,7 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The process that leads is killed again and again; how long nobody's write is acknowledged is printed. */
 @Tag("cluster")
 class FailoverTest {
-    private static final int KILLS = Integer.getInteger("processes.kills", 3);
+    private static final int KILLS = Integer.getInteger("processes.kills", Level.pick(3, 20));
     private static final int CLIENTS = 4;
     private static final int WARM_UP = 200;
     private static final long SETTLE_NANOS = 1_500_000_000;

@@ -2,6 +2,7 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("cluster")
 class ProcessFaultsTest {
     private static final int CLIENTS = 6;
-    private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("processes.seconds", 60));
+    private static final Duration TIME =
+            Duration.ofSeconds(Integer.getInteger("processes.seconds", Level.pick(30, 600)));
 
     /** How long a fault lasts: about as long as it takes to elect another leader, or several times that. */
     private static final int SHORTEST_MILLIS = 500;
@@ -59,7 +61,7 @@ class ProcessFaultsTest {
     }
 
     private void nothingIsLostOrDoneTwiceOrOld(int count) throws Exception {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         List<Fault> faults = new ArrayList<>(Arrays.asList(Fault.values()));
         try (ProcessCluster cluster = new ProcessCluster(directory, count, SPLITS)) {
             faults.removeIf(fault -> !fault.isPossible(cluster));
@@ -79,7 +81,7 @@ class ProcessFaultsTest {
     @Tag("extended")
     @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void leasesShowNothingOldAfterAPause() throws Exception {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         try (ProcessCluster cluster = new ProcessCluster(directory, 3, "lease-reads = true\nclock-drift = 20\n")) {
             check(cluster, List.of(Fault.FREEZE, Fault.ISOLATE, Fault.DEAFEN), seed);
         }
@@ -122,7 +124,7 @@ class ProcessFaultsTest {
             throws Exception {
         long start = System.nanoTime();
         List<Fault> order = new ArrayList<>();
-        while (System.nanoTime() - start < TIME.toNanos() / 2) {
+        for (int done = 0; done < possible.size() || System.nanoTime() - start < TIME.toNanos() / 2; done++) {
             if (order.isEmpty()) {
                 // Each once, before any of them twice.
                 order.addAll(possible);

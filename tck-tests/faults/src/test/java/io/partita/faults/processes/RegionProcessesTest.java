@@ -92,7 +92,7 @@ final class RegionProcessesTest {
         run(servers.get(2), "CREATE INDEX by_tag ON notes (tag)");
         assertThatThrownBy(() -> run(servers.get(2), "ALTER TABLE notes ADD UNIQUE (text)"))
                 .hasMessageContaining("as a global table");
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         List<CompletableFuture<Void>> clients = servers.stream()
                 .map(server -> CompletableFuture.runAsync(
                         () -> write(server, new Random(random.nextLong())), task -> new Thread(task).start()))

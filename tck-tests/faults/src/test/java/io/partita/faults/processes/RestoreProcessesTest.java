@@ -55,7 +55,7 @@ class RestoreProcessesTest {
     /** By which the clock of a node may differ from that of the test. */
     private static final long SKEW_MICROS = 2_000;
 
-    private final Random random = new Random(Seeds.fresh());
+    private final Random random = new Random(Seeds.one());
     private final List<Teller> tellers = IntStream.range(0, 4)
             .mapToObj(i -> new Teller("t" + i, new Random(random.nextLong())))
             .toList();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
+import io.partita.tck.fixtures.ReleasedJar;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All processes are stopped and started again, one after the other, and no client is told of a failure. */
@@ -37,13 +37,12 @@ class RollingRestartTest {
         }
     }
 
-    /** Needs the program of release 0.1.0: {@code -Dfirst.release.jar=PATH}. */
     @Test
-    @EnabledIfSystemProperty(named = "first.release.jar", matches = ".+")
+    @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void transactionsBeginWhenTheLastNodeIsUpgraded() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
-            install(cluster, System.getProperty("first.release.jar"));
+            install(cluster, ReleasedJar.of("0.1.0"));
             restartAll(
                     cluster,
                     () -> assertThatThrownBy(() -> commitTwoItems(cluster))
@@ -53,20 +52,24 @@ class RollingRestartTest {
         }
     }
 
-    /** Needs the program of release 0.2.0: {@code -Dsecond.release.jar=PATH}. */
     @Test
-    @EnabledIfSystemProperty(named = "second.release.jar", matches = ".+")
+    @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void snapshotsBeginWhenTheLastNodeIsUpgraded() throws Exception {
-        upgradeBesideTransactions(System.getProperty("second.release.jar"), false);
+        upgradeBesideTransactions(ReleasedJar.of("0.2.0"), false);
     }
 
-    /** Needs the program of the last release: {@code -Dreleased.jar=PATH}. */
     @Test
-    @EnabledIfSystemProperty(named = "released.jar", matches = ".+")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void upgradesFromTheLastRelease() throws Exception {
-        upgradeBesideTransactions(System.getProperty("released.jar"), true);
+        upgradeBesideTransactions(ReleasedJar.of(ReleasedJar.LAST), true);
+    }
+
+    @Test
+    @Tag("extended")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void upgradesFromTheReleaseBeforeOrderedKeys() throws Exception {
+        upgradeBesideTransactions(ReleasedJar.of("0.3.0"), true);
     }
 
     private void upgradeBesideTransactions(String jar, boolean hasSnapshots) throws Exception {

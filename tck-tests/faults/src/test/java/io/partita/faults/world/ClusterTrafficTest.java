@@ -7,10 +7,12 @@ import io.partita.faults.network.Network.Traffic;
 import io.partita.faults.schedule.Scheduler;
 import java.time.Duration;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How the requests between nodes grow with the cluster. The manual's estimate for large clusters rests on what this prints. */
+@Tag("ci")
 final class ClusterTrafficTest {
     private static final int SECONDS = 20;
 

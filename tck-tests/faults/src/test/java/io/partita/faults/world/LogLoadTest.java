@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No log is in the way of all transactions, so a larger cluster commits more of them. */
+@Tag("ci")
 final class LogLoadTest {
 
     private static final int TRANSACTIONS = 400;

@@ -26,17 +26,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What reads without a snapshot show, and which replica sets a read needs. */
+@Tag("ci")
 final class OptimisticReadsTest {
     private static final int MOST_SEEDS = 200;
 
     @Test
     void everyReadShowsAStateOfItsTime() {
-        LongStream seeds = Seeds.isReplay()
-                ? LongStream.of(Seeds.fresh())
-                : LongStream.rangeClosed(1, Long.getLong("chain.seeds", 6));
+        LongStream seeds = Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("chain.seeds", 6)));
         LongSummaryStatistics reads =
                 seeds.map(seed -> ChainWorld.live(seed, Defect.NONE)).summaryStatistics();
 

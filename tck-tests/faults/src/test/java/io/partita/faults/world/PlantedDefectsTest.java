@@ -32,9 +32,11 @@ import io.partita.faults.defect.UnclosedCut;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** That the simulation would find what it is there to find. */
+@Tag("ci")
 final class PlantedDefectsTest {
     private static final int MOST_SEEDS = 400;
     private static final String WRONG_RESTORE = "The restore to |differs from the table";
@@ -97,7 +99,10 @@ final class PlantedDefectsTest {
                 World.Summary unused = World.live(seed, defect, focus);
             } catch (AssertionError found) {
                 if (finding.matcher(found.getMessage()).find()) {
-                    System.out.println(defect.getClass().getSimpleName() + ": found with seed " + seed);
+                    System.out.println(defect.getClass().getSimpleName() + ": found with seed " + seed
+                            + (seed == firstSeed
+                                    ? ""
+                                    : ", after " + (seed - firstSeed) + " worlds in vain; make it the first seed"));
                     return;
                 }
                 other = found;

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Global tables in simulated clusters, and two defects that the checks must find. */
+@Tag("ci")
 final class RegionSimulationTest {
 
     @Test
     void theRegionsEndEqual() {
-        long first = Long.getLong("simulation.first", 1);
         Set<String> events = new TreeSet<>();
-        Seeds.orElse(LongStream.range(first, first + Math.max(2, Long.getLong("simulation.seeds", 40) / 20)))
+        Seeds.orElse(LongStream.rangeClosed(1, Math.max(2, SimulationTest.SEEDS / 20)))
                 .parallel()
                 .mapToObj(seed ->
                         RegionWorld.live(seed, request -> request).events().keySet())
@@ -45,7 +45,6 @@ final class RegionSimulationTest {
     }
 
     @Test
-    @Tag("extended")
     void aDroppedTombstoneIsFound() {
         assertThatThrownBy(() -> RegionWorld.live(
                         1, changing((request, states) -> states.filter(state -> state.item() != null))))
@@ -54,7 +53,6 @@ final class RegionSimulationTest {
 
     /** A region that takes a change for its own sends it on. */
     @Test
-    @Tag("extended")
     void anEchoIsFound() {
         assertThatThrownBy(() -> RegionWorld.live(
                         1,

@@ -7,13 +7,15 @@ import io.partita.tck.fixtures.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which tables are restored. Each checks eight restores at random times. */
+@Tag("scaled")
 final class RestoreSimulationTest {
     @Test
     void everyRestoreHasExactlyTheWritesUpToItsTime() {
-        long seeds = Long.getLong("simulation.seeds", 80) / 10;
+        long seeds = SimulationTest.SEEDS / 10;
         Map<String, Integer> events = new TreeMap<>();
         Seeds.orElse(LongStream.rangeClosed(1, seeds))
                 .parallel()

@@ -3,28 +3,32 @@ package io.partita.faults.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.faults.defect.Defect;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Worlds in which nothing is wrong but what must be expected. */
+@Tag("scaled")
 final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
 
+    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(10, 80, 500));
+
     @Test
     void everySeedIsAsItMustBe() {
         if (Seeds.isReplay()) {
-            World.Summary summary = World.live(Seeds.fresh(), Defect.NONE);
+            World.Summary summary = World.live(Seeds.one(), Defect.NONE);
             assertThat(summary.answered()).isPositive();
             return;
         }
-        long first = Long.getLong("simulation.first", 1);
-        long seeds = Long.getLong("simulation.seeds", 80);
+        long first = Seeds.one();
+        long seeds = SEEDS;
         long answered = 0;
         long unknown = 0;
         Map<String, Integer> events = new TreeMap<>();
@@ -64,16 +68,8 @@ final class SimulationTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "simulation.fresh", matches = "[0-9]+")
-    void freshSeeds() {
-        for (int i = 0; i < Integer.getInteger("simulation.fresh"); i++) {
-            World.live(Seeds.fresh(), Defect.NONE);
-        }
-    }
-
-    @Test
     void aSeedIsTheSameWorldEveryTime() {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed = 1; seed <= Level.pick(1, 5, 5); seed++) {
             World.Summary once = World.live(seed, Defect.NONE);
             World.Summary again = World.live(seed, Defect.NONE);
             assertThat(again.trace().digest())

@@ -16,17 +16,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots beside writers that never rest: what they show, and what they cost beside their rivals. */
+@Tag("ci")
 final class SnapshotMomentsTest {
     private static final int MOST_SEEDS = 200;
 
     @Test
     void everySnapshotShowsOneMoment() {
-        LongStream seeds = Seeds.isReplay()
-                ? LongStream.of(Seeds.fresh())
-                : LongStream.rangeClosed(1, Long.getLong("moment.seeds", 4));
+        LongStream seeds = Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("moment.seeds", 4)));
         seeds.forEach(seed -> {
             Costs costs = disturbed(seed, ReadDesign.SLOW_MARKS, Defect.NONE);
             assertThat(costs.wrongReads()).as("seed " + seed).isEmpty();

@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,11 +74,13 @@ class ConformanceTest {
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> throughAServer() throws Exception {
         return all(serve() + "?execution=driver");
     }
 
     @TestFactory
+    @Tag("ci")
     Stream<DynamicTest> inASession() throws Exception {
         return all(serve() + "?execution=server&silenceTimeout=60");
     }

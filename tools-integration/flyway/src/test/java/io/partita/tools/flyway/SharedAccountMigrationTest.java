@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway at an imitation of Amazon, beside the table of another application. */
 @Timeout(90)
+@Tag("ci")
 class SharedAccountMigrationTest {
     private static Flyway flyway(String url, Path scripts) {
         return Flyway.configure()

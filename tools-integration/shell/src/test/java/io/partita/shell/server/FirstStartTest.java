@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server that starts for the first time, with its output in a pipe, as under a service manager. */
 @Timeout(120)
+@Tag("ci")
 class FirstStartTest {
     private static final Pattern KEY =
             Pattern.compile("export AWS_ACCESS_KEY_ID=(\\S+)\nexport AWS_SECRET_ACCESS_KEY=(\\S+)\n");

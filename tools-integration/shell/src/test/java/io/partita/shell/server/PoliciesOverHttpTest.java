@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * requests in {@code policies.txt}. {@code -Dpolicies.record=true} writes what is answered into it.
  */
 @Timeout(120)
+@Tag("ci")
 class PoliciesOverHttpTest {
     private static final Path FILE = Path.of("src/test/resources/io/partita/shell/server/policies.txt");
     private static final boolean RECORD = Boolean.getBoolean("policies.record");

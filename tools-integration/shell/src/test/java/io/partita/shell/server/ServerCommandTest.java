@@ -21,12 +21,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator sees of a server: health, readiness, metrics, and a line for each request. */
 @Timeout(120)
+@Tag("ci")
 class ServerCommandTest {
     private static final Pattern SAMPLE =
             Pattern.compile("([a-z_]+)((?:\\{(?:[a-z_]+=\"[^\"\\\\\n]*\",?)+})?) ([0-9.E+-]+|NaN|[+]Inf)");

@@ -154,7 +154,7 @@ class CsvRecordsTest {
 
     @Test
     void agreesWithALibraryOnGoodRecords() throws IOException {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int round = 0; round < 300; round++) {
             String text = randomCsv(random);

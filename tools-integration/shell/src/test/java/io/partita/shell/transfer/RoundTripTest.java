@@ -38,7 +38,7 @@ class RoundTripTest {
     private static final int ITEMS = 300;
 
     private final DatabaseAddress address = DatabaseAddress.of("mem:RoundTripTest", Map.of());
-    private final long seed = Seeds.fresh();
+    private final long seed = Seeds.one();
     private final RandomCells random = new RandomCells(seed);
     private Connection connection;
 

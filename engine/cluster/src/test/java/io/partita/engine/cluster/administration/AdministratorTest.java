@@ -22,6 +22,7 @@ import io.partita.engine.partitions.metadata.ReplicaDamage;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.Work;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -196,7 +197,7 @@ final class AdministratorTest {
 
     @Test
     void aClusterGrowsAndLosesANodeWhoeverAdministersIt() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int run = 0; run < 20; run++) {
             SimulatedCluster cluster = grown(seed + run);
             assertThat(cluster.state().sets()).hasSize(1 + NODES);
@@ -222,8 +223,8 @@ final class AdministratorTest {
 
     @Test
     void aDamagedReplicaIsMadeAnewWhereItIs() {
-        long seed = Seeds.fresh();
-        for (int run = 0; run < 300; run++) {
+        long seed = Seeds.one();
+        for (int run = 0; run < Level.pick(30, 300); run++) {
             SimulatedCluster cluster = grown(seed + run);
             List<String> nodes = groups.get(1);
             damaged.put(nodes.get(0), List.of(new ReplicaDamage(1, nodes.get(0), false)));

@@ -47,7 +47,7 @@ final class AdoptionTest {
 
     @Test
     void everySetComesToHaveWhatTheCatalogSays() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int run = 0; run < 40; run++) {
             SimulatedCluster cluster = new SimulatedCluster(seed + run, SETS);
             Adoption adoption = new Adoption(cluster);

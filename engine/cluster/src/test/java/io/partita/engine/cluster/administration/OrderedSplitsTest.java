@@ -35,12 +35,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ordered tables and indexes whose buckets are split, and lie in different replica sets. */
+@Tag("ci")
 final class OrderedSplitsTest {
     private static final String TABLE = "table";
     private static final ReadOptions STRONG = ReadOptions.DEFAULT.withConsistent(true);

@@ -102,7 +102,7 @@ final class RebalanceTest {
 
     @Test
     void whatIsAskedForIsEvenedOutAndThenStaysWhereItIs() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int run = 0; run < 50; run++) {
             Random random = new Random(seed + run);
             loads = new KnownLoads(() -> now);

@@ -8,6 +8,7 @@ import io.partita.tck.fixtures.Seeds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Partitions of a table and of its indexes are split and moved again and again while they are written to, read and indexed. A failure is tried again
  * with {@code -Dpartita.seed=} what was printed; threads take turns as they like.
  */
+@Tag("ci")
 final class SplitsTest {
 
     @Test
@@ -33,7 +35,7 @@ final class SplitsTest {
     }
 
     private static void run(List<OrderedStore> stores) throws Exception {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         try (ThreadedCluster cluster = new ThreadedCluster(stores)) {
             SplitRun run = new SplitRun(cluster, seed);
             run.start();

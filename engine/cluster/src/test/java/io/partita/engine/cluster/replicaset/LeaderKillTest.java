@@ -23,6 +23,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Counters that are increased over sockets while the processes that lead are killed, one after the other. An increment that
  * is done twice, or lost, is one too many or too few for ever after.
  */
+@Tag("ci")
 class LeaderKillTest {
     private static final int WRITERS = 6;
     private static final int KILLS = 3;

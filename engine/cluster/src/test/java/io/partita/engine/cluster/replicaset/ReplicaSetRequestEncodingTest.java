@@ -135,7 +135,7 @@ class ReplicaSetRequestEncodingTest {
 
     @Test
     void damagedRequestsAreRefusedAndNothingWorse() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             byte[] bytes = ReplicaSetRequestEncoding.encode(EXAMPLES.get(random.nextInt(EXAMPLES.size())));

@@ -26,6 +26,7 @@ import io.partita.engine.partitions.command.ItemCommand.UpdateItem;
 import io.partita.engine.partitions.command.encoding.ExpressionDepth;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.metadata.Work;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class CommandEncodingTest {
-    private static final int CASES = 3_000;
+    private static final int CASES = Level.pick(500, 3_000);
 
     /** Rare kinds are waited for. */
     private static final int MOST_CASES = 100_000;
@@ -55,7 +56,7 @@ final class CommandEncodingTest {
 
     @Test
     void commandsComeBackAsTheyWere() {
-        RandomRecords random = new RandomRecords(Seeds.fresh());
+        RandomRecords random = new RandomRecords(Seeds.one());
         // So what is added to these later is tried, too, and fails as long as it has no encoding.
         List<Class<?>> kinds = Stream.of(
                         Command.class,
@@ -85,8 +86,8 @@ final class CommandEncodingTest {
 
     @Test
     void damageIsFoundOrIsAnotherCommand() {
-        RandomRecords random = new RandomRecords(Seeds.fresh());
-        for (int i = 0; i < 20_000; i++) {
+        RandomRecords random = new RandomRecords(Seeds.one());
+        for (int i = 0; i < Level.pick(1_000, 20_000); i++) {
             byte[] bytes = CommandEncoding.encode(random.next(Command.class));
             damage.flip(bytes, random.random(), "case " + i);
             damage.forge(bytes, random.random());
@@ -95,7 +96,7 @@ final class CommandEncodingTest {
 
     @Test
     void noBeginningOfACommandIsACommand() {
-        RandomRecords random = new RandomRecords(Seeds.fresh());
+        RandomRecords random = new RandomRecords(Seeds.one());
         Set<Class<?>> kinds = new HashSet<>();
         while (!kinds.containsAll(SealedTypes.permitted(Command.class))) {
             Command command = random.next(Command.class);

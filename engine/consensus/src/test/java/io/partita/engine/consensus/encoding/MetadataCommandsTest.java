@@ -88,7 +88,7 @@ final class MetadataCommandsTest {
 
     @Test
     void randomChangesAreAlikeOnEveryReplica() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int run = 0; run < 30; run++) {
             RandomAdministrators administrators = new RandomAdministrators(seed + run);
             for (int step = 0; step < 200; step++) {

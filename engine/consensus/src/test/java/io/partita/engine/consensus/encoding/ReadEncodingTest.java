@@ -16,6 +16,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -26,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class ReadEncodingTest {
-    private static final int CASES = 1_000;
+    private static final int CASES = Level.pick(200, 1_000);
 
     private static RandomRecords random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new RandomRecords(seed);
     }
 

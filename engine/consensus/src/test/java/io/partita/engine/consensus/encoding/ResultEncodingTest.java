@@ -22,7 +22,7 @@ final class ResultEncodingTest {
     private final Damage damage = new Damage(ResultEncodingTest::readAll);
 
     private static RandomRecords random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new RandomRecords(seed);
     }
 

@@ -43,6 +43,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the history of a table has, and what time takes from it. */
@@ -60,6 +61,7 @@ final class HistoryTest {
     }
 
     @Test
+    @Tag("ci")
     void aRestoreHasTheWritesUpToItsTimeAndNoOthers() {
         RandomGenerator random = new SplittableRandom(Seeds.orElse(1));
         NavigableMap<Instant, Set<Item>> states = new TreeMap<>();
@@ -149,6 +151,7 @@ final class HistoryTest {
     }
 
     @Test
+    @Tag("ci")
     void filesGoWhenTheWindowHasLeftThem() {
         keep(2);
         Map<Instant, Item> written = new TreeMap<>();

@@ -27,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +124,7 @@ final class JobsTest {
     }
 
     @Test
+    @Tag("ci")
     void aTableIsNotSeenInPartAndItsRestoreGoesOnAfterARestart() {
         BackupId id = backUp();
         CountDownLatch gate = hold(MemoryObjects.Step.GET);

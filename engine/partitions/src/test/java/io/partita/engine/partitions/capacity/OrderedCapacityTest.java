@@ -8,8 +8,10 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 final class OrderedCapacityTest {
     @Test
     void aHotBucketIsSplitAtAKeyAndThenAdmitsMore() {

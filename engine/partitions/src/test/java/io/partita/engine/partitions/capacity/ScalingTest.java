@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Auto scaling and the quotas on changes, in virtual time. */
@@ -85,6 +86,7 @@ final class ScalingTest {
     }
 
     @Test
+    @Tag("ci")
     void aDayOfTrafficScalesUpAndDownOnce() {
         scale(5, 500, 0, 0);
         Random noise = new Random(1);

@@ -46,7 +46,7 @@ final class PartitionMapTest {
 
     @Test
     void whatIsGoneIsToldFromWhatIsYetToCome() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         Catalog catalog = Catalog.EMPTY.withTable(
                 TableDefinition.of("table", Samples.PK), Instant.EPOCH, 2, new Placement(List.of(1, 2)));

@@ -12,6 +12,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -32,12 +32,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Kills a process that writes, again and again, and looks at what it leaves: every acknowledged write, no write in
- * part, and indexes that agree with the table. {@code -Dpartita.crash.rounds=} sets how often; otherwise it ends
- * after 12 rounds, or when it has taken long enough.
+ * part, and indexes that agree with the table. {@code -Dpartita.crash.rounds=} sets how often.
  */
 final class CrashTest {
-    private static final int ROUNDS = 12;
-    private static final int LEAST_ROUNDS = 4;
+    private static final int ROUNDS = Integer.getInteger("partita.crash.rounds", Level.pick(3, 12));
     private static final long VERSIONS_A_ROUND = 1_000_000;
 
     private final Map<PrimaryKey, CrashRecord> acknowledged = new HashMap<>();
@@ -45,21 +43,14 @@ final class CrashTest {
 
     @Test
     void whatWasAcknowledgedSurvivesTheDeathOfTheProcess(@TempDir Path temporary) throws Exception {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
-        Integer wanted = Integer.getInteger("partita.crash.rounds");
-        long enough = System.nanoTime() + TimeUnit.SECONDS.toNanos(12);
         Path directory = temporary.resolve("data");
-        int round = 0;
-        while (round < (wanted == null ? ROUNDS : wanted)) {
+        for (int round = 0; round < ROUNDS; round++) {
             writeAndKill(directory, round, random);
             verify(directory);
-            round++;
-            if (wanted == null && round >= LEAST_ROUNDS && System.nanoTime() > enough) {
-                break;
-            }
         }
-        System.out.println("CrashTest: " + round + " rounds, " + acknowledged.size() + " keys");
+        System.out.println("CrashTest: " + ROUNDS + " rounds, " + acknowledged.size() + " keys");
         assertThat(acknowledged).isNotEmpty();
     }
 

@@ -2,7 +2,6 @@ package io.partita.engine.partitions.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
@@ -19,6 +18,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.storage.StoreBudget;
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ final class FullDeviceTest {
     void mount() throws Exception {
         device = Files.createDirectory(temporary.resolve("device"));
         mounted = run("mount", "-t", "tmpfs", "-o", "size=12m", "tmpfs", device.toString());
-        assumeThat(mounted).as("a file system can be mounted here").isTrue();
+        Prerequisite.require(mounted, "root on Linux, to mount a small file system");
     }
 
     @AfterEach

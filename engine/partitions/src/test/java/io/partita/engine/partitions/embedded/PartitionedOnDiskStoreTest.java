@@ -4,9 +4,11 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.contract.ItemStoreContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, on disk, with tables in five pieces. */
+@Tag("ci")
 final class PartitionedOnDiskStoreTest extends ItemStoreContract {
     @TempDir
     static Path directory;

@@ -15,7 +15,7 @@ final class StoreModelTest {
     private static final EmbeddedOptions OPTIONS = EmbeddedOptions.DEFAULT.withIndexWait(Duration.ofMinutes(5));
 
     private static Random random() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         return new Random(seed);
     }
 

@@ -57,7 +57,7 @@ final class PlacementPolicyTest {
 
     @Test
     void setsLieInDistinctZonesAndBurdenNodesAlike() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         Random random = new Random(seed);
         for (int run = 0; run < 100; run++) {
             int zones = 3 + random.nextInt(3);

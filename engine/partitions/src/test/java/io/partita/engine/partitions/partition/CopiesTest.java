@@ -36,7 +36,7 @@ final class CopiesTest {
 
     @Test
     void onlyWhatTheNewestCopySaysIsHosted() {
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int run = 0; run < RUNS; run++) {
             RandomCopies copies = new RandomCopies(seed + run);
             for (int step = 0; step < STEPS; step++) {

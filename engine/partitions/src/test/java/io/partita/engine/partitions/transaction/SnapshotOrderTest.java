@@ -39,13 +39,17 @@ import io.partita.engine.partitions.routing.FixedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.open.OrderedStores;
+import io.partita.tck.fixtures.Level;
+import io.partita.tck.fixtures.Seeds;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
@@ -278,7 +282,8 @@ final class SnapshotOrderTest {
                 }
             }
         }
-        return all;
+        Collections.shuffle(all, new Random(Seeds.one()));
+        return all.subList(0, all.size() / Level.pick(12, 1));
     }
 
     @Test

@@ -34,13 +34,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A gateway on the loopback, before a Partita server of its own. A test decides what becomes of each request. */
 public final class DoctoredEndpoint implements AutoCloseable {
+    private static final Pattern OWN_HEADER = Pattern.compile("(?i)x-partita-(snapshot|fence|restore-group):.*");
+
     private final ItemStore store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
     private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
     private final Queue<Link> idle = new ConcurrentLinkedQueue<>();
@@ -168,7 +169,7 @@ public final class DoctoredEndpoint implements AutoCloseable {
             String headers = answer.head()
                     .lines()
                     .skip(1)
-                    .filter(line -> !line.matches("(?i)|content-length:.*"))
+                    .filter(line -> !line.isEmpty() && !isHeader(line, "Content-Length"))
                     .map(line -> line + "\r\n")
                     .collect(Collectors.joining());
             return new Answer(Integer.parseInt(answer.head().split(" ", 3)[1]), headers, answer.body(), false);
@@ -196,14 +197,21 @@ public final class DoctoredEndpoint implements AutoCloseable {
 
     private static String ownHeaders(String head) {
         return head.lines()
-                .filter(line -> line.matches("(?i)x-partita-(snapshot|fence|restore-group):.*"))
+                .filter(OWN_HEADER.asMatchPredicate())
                 .map(line -> "\r\n" + line)
                 .collect(Collectors.joining());
     }
 
     private static String header(String head, String name, String otherwise) {
-        Matcher line = Pattern.compile("(?im)^" + name + ": *(.*)$").matcher(head);
-        return line.find() ? line.group(1) : otherwise;
+        return head.lines()
+                .filter(line -> isHeader(line, name))
+                .map(line -> line.substring(name.length() + 1).strip())
+                .findFirst()
+                .orElse(otherwise);
+    }
+
+    private static boolean isHeader(String line, String name) {
+        return line.startsWith(":", name.length()) && line.regionMatches(true, 0, name, 0, name.length());
     }
 
     @Override

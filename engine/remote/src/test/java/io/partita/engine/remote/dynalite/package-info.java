@@ -1,5 +1,5 @@
 /**
- * The contract of a store over dynalite, another implementation of the protocol: in the profile {@code dynalite}.
+ * The contract of a store over dynalite, another implementation of the protocol: in the profile {@code all}.
  *
  * <p>Start at {@link io.partita.engine.remote.dynalite.DynaliteStoreTest}.
  */

@@ -21,7 +21,7 @@ class AnswerReaderTest {
     private static final String CHUNKED = "HTTP/1.1 100 Continue\r\n\r\n" + OK
             + "Transfer-Encoding: Chunked\r\n\r\n2;x=y\r\nhe\r\n3\r\nllo\r\n0\r\nTrailer: 1\r\n\r\n";
 
-    private final Random random = new Random(Seeds.fresh());
+    private final Random random = new Random(Seeds.one());
 
     /** The bytes arrive in pieces of any size. */
     private AnswerReader reader(String text) {

@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>{@code -Dpartita.seed=N} replays a run; {@code -Ddoctored.faults=N} sets the most faults of each test.
  */
 @ExtendWith(KnownDifferences.class)
+@Tag("ci")
 final class DoctoredStoreTest extends ItemStoreContract {
     private static final long SEED = Seeds.orElse(1);
     private static final int FAULTS = Integer.getInteger("doctored.faults", 1);

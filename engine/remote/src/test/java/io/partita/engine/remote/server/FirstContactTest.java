@@ -19,11 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first contact waits for a server that is too cold or too busy to answer heartbeats. */
+@Tag("ci")
 final class FirstContactTest {
     private final DoctoredEndpoint endpoint = new DoctoredEndpoint();
     private final CompletableFuture<Boolean> awake = new CompletableFuture<>();

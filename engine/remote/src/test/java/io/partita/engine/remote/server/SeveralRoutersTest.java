@@ -39,9 +39,11 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Routers of one cluster, which tell of each other, over one store; and one that stands still. */
+@Tag("ci")
 final class SeveralRoutersTest {
     private static final long MOST_NANOS = 60_000_000_000L;
     private static final Duration SILENCE = Duration.ofMillis(400);

@@ -31,12 +31,14 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections with TLS before, while and after the files of the certificate are renewed. */
 @Timeout(60)
+@Tag("ci")
 class CertificatesTest {
     private static final Logger LOGGER = Logger.getLogger(Certificates.class.getName());
     private static TestCertificate first;

@@ -2,13 +2,13 @@ package io.partita.engine.storage.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.WriteBatch;
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device that is really full: a file system of a few megabytes in memory, which only root can mount. */
+@Tag("ci")
 class FullDeviceTest {
     private static final StoreBudget SMALL = new StoreBudget(1 << 20, 1 << 20, 1 << 20);
     private static final int ROW_BYTES = 10_000;
@@ -42,7 +44,7 @@ class FullDeviceTest {
     @BeforeEach
     void mount() throws Exception {
         mounted = run("mount", "-t", "tmpfs", "-o", "size=32m", "tmpfs", device.toString());
-        assumeTrue(mounted, "mounting a small file system is allowed to root on Linux only");
+        Prerequisite.require(mounted, "root on Linux, to mount a small file system");
     }
 
     @AfterEach

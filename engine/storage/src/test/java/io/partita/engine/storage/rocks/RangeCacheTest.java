@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RangeCacheTest {
     private static final int KEYS = 1_500;
 
-    private final Random random = new Random(Seeds.fresh());
+    private final Random random = new Random(Seeds.one());
 
     @TempDir
     private Path directory;
@@ -95,6 +96,7 @@ class RangeCacheTest {
 
     @ParameterizedTest
     @ValueSource(longs = {200_000, 10_000_000})
+    @Tag("ci")
     void shortRangesKeepTheirEntries(long cacheBytes) {
         try (RocksStore store = open(cacheBytes)) {
             fill(store, 0);
@@ -117,6 +119,7 @@ class RangeCacheTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 200_000, 10_000_000})
+    @Tag("ci")
     void lazyWalksShowTheirStatesInBothDirections(long cacheBytes) {
         try (RocksStore store = open(cacheBytes)) {
             fill(store, 0);

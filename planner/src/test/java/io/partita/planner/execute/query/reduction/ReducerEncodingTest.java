@@ -102,7 +102,7 @@ class ReducerEncodingTest {
     @ParameterizedTest
     @MethodSource("reducers")
     void damagedBytesGiveAResultOrAreDeclined(PlanReducer reducer) {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         for (int i = 0; i < 3_000; i++) {
             byte[] bytes = reducer.encoded();
             for (int damages = 1 + random.nextInt(3); damages > 0; damages--) {

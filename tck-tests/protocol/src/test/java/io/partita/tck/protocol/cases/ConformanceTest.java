@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,9 +43,12 @@ class ConformanceTest {
     }
 
     @TestFactory
-    Stream<DynamicContainer> byTheSdk() throws IOException {
-        return files().stream()
-                .map(file -> container(file, server -> new SdkRoad(server, BY_THE_SDK::incrementAndGet)));
+    @Tag("ci")
+    Stream<DynamicNode> byTheSdk() throws IOException {
+        return Stream.concat(
+                files().stream()
+                        .map(file -> container(file, server -> new SdkRoad(server, BY_THE_SDK::incrementAndGet))),
+                Stream.of(dynamicTest("the SDK could send most of them", ConformanceTest::theSdkCouldSendMostOfThem)));
     }
 
     @AfterAll
@@ -52,8 +56,7 @@ class ConformanceTest {
         CLOSING.forEach(CompletableFuture::join);
     }
 
-    @AfterAll
-    static void theSdkCouldSendMostOfThem() {
+    private static void theSdkCouldSendMostOfThem() {
         System.out.println("cases sent by the SDK: " + BY_THE_SDK);
         assertThat(BY_THE_SDK.get()).isGreaterThan(1000);
     }

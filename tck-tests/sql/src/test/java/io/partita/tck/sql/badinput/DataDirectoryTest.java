@@ -19,10 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data directories that are not ours, are damaged, or belong to somebody else at the moment. */
+@Tag("ci")
 class DataDirectoryTest {
     private static final int ROWS = 2_000;
 

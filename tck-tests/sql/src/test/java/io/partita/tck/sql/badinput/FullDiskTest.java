@@ -2,8 +2,8 @@ package io.partita.tck.sql.badinput;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatObject;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,10 +15,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A device without room, which only root can make; skipped for everybody else. */
+@Tag("ci")
 class FullDiskTest {
     private static final String INSERT = "INSERT INTO items (id, text) VALUES (?, ?)";
     private static final int MOST_ROWS = 100_000;
@@ -31,7 +33,9 @@ class FullDiskTest {
     @BeforeEach
     void mount() throws Exception {
         device = Files.createDirectory(directory.resolve("device"));
-        assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=24m", "tmpfs", device.toString()), "no right to mount");
+        Prerequisite.require(
+                run("mount", "-t", "tmpfs", "-o", "size=24m", "tmpfs", device.toString()),
+                "root on Linux, to mount a small file system");
     }
 
     @AfterEach
@@ -77,6 +81,7 @@ class FullDiskTest {
     void aSortWithoutRoomForItsFilesSaysWhereTheyAreAndLeavesNone() throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
                         "-Djava.io.tmpdir=" + device,
                         "-cp",
                         System.getProperty("java.class.path"),

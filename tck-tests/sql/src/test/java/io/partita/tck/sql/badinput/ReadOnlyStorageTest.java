@@ -3,6 +3,7 @@ package io.partita.tck.sql.badinput;
 import static io.partita.tck.sql.badinput.Refusals.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ class ReadOnlyStorageTest {
         run("chmod", "-R", "a-w", path);
         boolean mounted = Files.isWritable(directory) && run("mount", "-o", "bind,ro", path, path);
         try {
-            Assumptions.assumeFalse(Files.isWritable(directory), "no directory can be made read-only here");
+            Prerequisite.require(!Files.isWritable(directory), "a directory that it can make read-only");
             refused(() -> execute(url, "SELECT 1"), "08001", "readOnly=true");
             try (Connection connection = DriverManager.getConnection(url + "?readOnly=true");
                     Statement statement = connection.createStatement();

@@ -20,6 +20,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -30,8 +31,10 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dheap.megabytes=256 -Dheap.rows=1000000} is the large run.
  */
 @Timeout(1_800)
+@Tag("ci")
 class SmallHeapTest {
     @Test
+    @Tag("extended")
     void noStatementRunsOutOfMemory(@TempDir Path directory) throws Exception {
         run(
                 directory,

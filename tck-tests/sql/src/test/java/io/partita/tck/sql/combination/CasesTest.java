@@ -7,12 +7,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Runs cases in which two features meet, each in a data directory of its own, embedded and through a server. */
+@Tag("ci")
 class CasesTest {
     private static final Path CASES = Path.of("src/test/resources/combinations/cases.txt");
     private static final String LOSS = "lose the database\n";

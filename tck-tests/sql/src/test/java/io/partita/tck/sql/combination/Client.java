@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.shell.PartitaCommand;
 import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.sql.golden.GatewayClient;
 import io.partita.tck.sql.golden.Home;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +24,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /** A user with a database of their own, who performs the actions of steps. For one thread. */
 final class Client implements AutoCloseable {
@@ -63,7 +63,7 @@ final class Client implements AutoCloseable {
         return switch (verb) {
             case "connect" -> connect(rest.replace("$first", firstProperties));
             case "other" -> Outcome.of(other(), rest);
-            case "pg" -> gateway().execute(rest);
+            case "pg" -> Outcome.of(gateway().connection(), rest);
             case "batch" -> batch(rest.split(" for ", 2));
             case "mark" -> mark();
             case "metadata" -> metadata(rest.split(" ", 2));
@@ -153,8 +153,7 @@ final class Client implements AutoCloseable {
                         Stream.of("--url", url))
                 .toArray(String[]::new);
         StringWriter output = new StringWriter();
-        int exitCode = new CommandLine(new PartitaCommand())
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        int exitCode = PartitaCommand.commandLine(words)
                 .setOut(new PrintWriter(output))
                 .setErr(new PrintWriter(output))
                 .execute(words);

@@ -3,6 +3,7 @@ package io.partita.tck.sql.combination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,19 +12,27 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Runs every kind of statement on every kind of table, with and without a prefix, embedded and through a server, and with a prefix in a session. All five
- * runs must give the same answers, and leave the same tables. {@code -Dmatrix.cell=PATTERN} chooses cells by their names.
+ * Runs every kind of statement on every kind of table, with and without a prefix, embedded and through a server, and with a prefix in a session. The runs
+ * of a cell must give the same answers, and leave the same tables. {@code -Dmatrix.cell=PATTERN} chooses cells by their names.
  */
+@Tag("scaled")
 class MatrixTest {
     private static final Path FILES = Path.of("src/test/resources/combinations");
     private static final Pattern CHOSEN = Pattern.compile(System.getProperty("matrix.cell", ""));
-    private static final List<String> PROPERTIES = List.of("", "tablePrefix=shop_");
+    private static final String PREFIX = "tablePrefix=shop_";
+    private static final List<Way> WAYS = List.of(
+            new Way(Store.EMBEDDED, ""),
+            new Way(Store.EMBEDDED, PREFIX),
+            new Way(Store.SERVER, ""),
+            new Way(Store.SERVER, PREFIX),
+            new Way(Store.SESSION, PREFIX));
     private static final boolean DUMPS_EACH_CELL = Boolean.getBoolean("matrix.dumps");
     private static final String ALL_BUT = "all but ";
     private static final String ROWS =
@@ -31,6 +40,8 @@ class MatrixTest {
 
     @TempDir
     private Path directory;
+
+    private record Way(Store store, String properties) {}
 
     /** A column of the matrix. */
     private record TableKind(String title, String name, List<String> definitions) {}
@@ -49,32 +60,54 @@ class MatrixTest {
         List<TableKind> tables = lines("tables.txt")
                 .map(line -> new TableKind(line[0], line[1], list(line[2])))
                 .toList();
-        return lines("statements.txt")
+        List<StatementKind> statements = lines("statements.txt")
                 .map(line -> new StatementKind(line[0], list(line[1]), line.length > 2 ? line[2] : ""))
-                .flatMap(statement -> tables.stream()
-                        .map(table -> dynamicTest(
-                                statement.title() + " on " + table.title(), () -> compare(statement, table))))
+                .toList();
+        List<DynamicTest> cells = new ArrayList<>();
+        for (StatementKind statement : statements) {
+            int row = statements.indexOf(statement);
+            List<TableKind> accepting = tables.stream()
+                    .filter(table -> !statement.isRefusedBy(table))
+                    .toList();
+            for (TableKind table : tables) {
+                List<Way> ways = ways(row + tables.indexOf(table), table.equals(accepting.get(row % accepting.size())));
+                if (!ways.isEmpty()) {
+                    cells.add(dynamicTest(
+                            statement.title() + " on " + table.title(), () -> compare(statement, table, ways)));
+                }
+            }
+        }
+        assertThat(tables)
+                .allMatch(table ->
+                        cells.stream().anyMatch(cell -> cell.getDisplayName().endsWith(" on " + table.title())));
+        return cells.stream()
                 .filter(cell -> CHOSEN.matcher(cell.getDisplayName()).find());
     }
 
-    private void compare(StatementKind statement, TableKind table) throws IOException {
+    /** Each row has one sample, which mvn verify runs in all ways. CI runs the other cells embedded and in one more way. */
+    private static List<Way> ways(int turn, boolean isSample) {
+        return switch (CHOSEN.pattern().isEmpty() ? Level.CURRENT : Level.ALL) {
+            case VERIFY -> isSample ? WAYS : List.of();
+            case CI -> isSample ? List.of() : List.of(WAYS.get(0), WAYS.get(1 + turn % (WAYS.size() - 1)));
+            case ALL -> WAYS;
+        };
+    }
+
+    private void compare(StatementKind statement, TableKind table, List<Way> ways) throws IOException {
         List<List<String>> runs = new ArrayList<>();
-        for (Store store : Store.values()) {
-            for (String properties : store == Store.SESSION ? PROPERTIES.subList(1, 2) : PROPERTIES) {
-                Path files = Files.createTempDirectory(directory, "cell");
-                try (Client client = new Client(store.inMemory(), files, properties)) {
-                    create(client, table);
-                    List<String> answers = answers(client, statement, table);
-                    answers.addAll(contents(client));
-                    runs.add(answers);
-                    assertThat(answers).containsExactlyElementsOf(runs.get(0));
-                    if (statement.title().equals("dump") || (DUMPS_EACH_CELL && runs.size() == 1)) {
-                        checkDump(client, store, files);
-                    }
-                } catch (Exception | AssertionError failure) {
-                    throw new AssertionError(
-                            statement.title() + " on " + table.title() + ", " + store + " " + properties, failure);
+        for (Way way : ways) {
+            Path files = Files.createTempDirectory(directory, "cell");
+            try (Client client = new Client(way.store().inMemory(), files, way.properties())) {
+                create(client, table);
+                List<String> answers = answers(client, statement, table);
+                answers.addAll(contents(client));
+                runs.add(answers);
+                assertThat(answers).containsExactlyElementsOf(runs.get(0));
+                if (statement.title().equals("dump") || (DUMPS_EACH_CELL && runs.size() == 1)) {
+                    checkDump(client, way.store(), files);
                 }
+            } catch (Exception | AssertionError failure) {
+                throw new AssertionError(statement.title() + " on " + table.title() + ", " + way, failure);
             }
         }
     }

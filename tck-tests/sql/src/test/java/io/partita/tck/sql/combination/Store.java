@@ -2,6 +2,7 @@ package io.partita.tck.sql.combination;
 
 import io.partita.engine.api.StoreLocation;
 import io.partita.tck.sql.golden.Home;
+import io.partita.tck.sql.golden.MemoryHome;
 import io.partita.tck.sql.golden.ServerHome;
 import java.nio.file.Path;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Concurrent writers that are killed leave no duplicate, no orphan and no half of a change. */
 @Timeout(240)
+@Tag("ci")
 class KilledWritersTest {
     private static final int KILLS = Integer.getInteger("constraint.kills", 2);
 
@@ -49,7 +50,7 @@ class KilledWritersTest {
                 IntStream.range(0, 500)
                         .mapToObj(id -> "(" + id + ", 0)")
                         .collect(Collectors.joining(", ", "INSERT INTO counts VALUES ", "")));
-        long seed = Seeds.fresh();
+        long seed = Seeds.one();
         for (int kill = 0; kill < KILLS; kill++) {
             Process writers = new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")

@@ -1,5 +1,6 @@
 package io.partita.tck.sql.differential;
 
+import io.partita.tck.fixtures.Level;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -17,7 +18,7 @@ class DifferentialTest {
 
     @TestFactory
     Stream<DynamicTest> seeds() {
-        return STATEMENTS.tests(Long.getLong("differential.seeds", 20));
+        return STATEMENTS.tests(Long.getLong("differential.seeds", Level.pick(3, 20)));
     }
 
     @AfterAll

@@ -2,6 +2,7 @@ package io.partita.tck.sql.differential;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
@@ -23,9 +24,9 @@ class MigrationsTest {
 
     @Test
     void agreeWithPostgreSql() throws IOException, SQLException {
-        long first = Seeds.fresh();
+        long first = Seeds.one();
         try (PostgreSqlServer server = PostgreSqlServer.start()) {
-            for (long seed = first; seed < first + Long.getLong("migrations.seeds", 12); seed++) {
+            for (long seed = first; seed < first + Long.getLong("migrations.seeds", Level.pick(4, 12)); seed++) {
                 try (Connection theirs = server.connect("preferQueryMode=simple");
                         Connection ours = DriverManager.getConnection("jdbc:partita:mem:")) {
                     answer(theirs, "SET search_path = pg_temp");

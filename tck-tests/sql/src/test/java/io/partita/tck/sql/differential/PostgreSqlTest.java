@@ -1,5 +1,6 @@
 package io.partita.tck.sql.differential;
 
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 /**
  * Each seed makes tables, and statements over them, which PostgreSQL and Partita must answer alike. Each seed is a test
  * that is called after it; {@code -Dpartita.seed=17} runs only that one, {@code -Ddifferential.seeds=2000} as many
- * from {@code -Ddifferential.first} on, and {@code -Ddifferential.queries=500} asks more statements of each.
+ * after {@code -Dpartita.shift}, and {@code -Ddifferential.queries=500} asks more statements of each.
  */
 @Tag("postgresql")
 class PostgreSqlTest {
@@ -32,6 +33,6 @@ class PostgreSqlTest {
 
     @TestFactory
     Stream<DynamicTest> seeds() {
-        return statements.tests(Long.getLong("differential.seeds", 200));
+        return statements.tests(Long.getLong("differential.seeds", Level.pick(12, 200)));
     }
 }

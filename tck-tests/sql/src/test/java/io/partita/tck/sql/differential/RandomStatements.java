@@ -32,9 +32,7 @@ final class RandomStatements {
 
     /** A test for each seed, or for the one that was asked for. */
     Stream<DynamicTest> tests(long seeds) {
-
-        long first = Long.getLong("differential.first", 1);
-        LongStream chosen = Seeds.orElse(LongStream.range(first, first + seeds));
+        LongStream chosen = Seeds.orElse(LongStream.rangeClosed(1, seeds));
         return chosen.mapToObj(seed -> dynamicTest(test -> test.displayName("seed " + seed)
                 .executionMode(ExecutionMode.CONCURRENT)
                 .executable(() -> run(seed))));

@@ -16,12 +16,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A view gives the same rows before and after its tables get other names. */
+@Tag("ci")
 class ViewsAfterChangesTest {
     private static final List<String> SHOP = List.of(
             "CREATE TABLE goods (id INT PRIMARY KEY, price INT, cents INT, day DATE, tags LIST, doc MAP, INDEX by_cents (cents)) WITH (stream = 'new')",
@@ -139,6 +141,7 @@ class ViewsAfterChangesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("ci")
     void randomViewsKeepTheirRowsWhenColumnsSwapNames(long seed) throws SQLException {
         Choices choices = Choices.of(seed);
         Reference kinds = new H2();

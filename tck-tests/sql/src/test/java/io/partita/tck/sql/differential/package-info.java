@@ -1,6 +1,6 @@
 /**
  * Random statements over random tables, executed here and by another database, which must give the same rows: H2 in
- * every build, and PostgreSQL in the profile {@code postgresql}. What differs is made small before it is reported.
+ * every build, and PostgreSQL in CI. What differs is made small before it is reported.
  *
  * <p>Start at {@link io.partita.tck.sql.differential.DifferentialTest}.
  */

@@ -20,10 +20,12 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** CHANGES and the cache over shards that behave as those of Amazon do. */
+@Tag("ci")
 class AmazonChangesTest {
     private final RollingShards shards = new RollingShards();
     private final AmazonImitation amazon = new AmazonImitation(table -> true, false).with(shards);

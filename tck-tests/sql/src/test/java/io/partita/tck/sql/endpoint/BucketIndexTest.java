@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ class BucketIndexTest {
         TIMESTAMPTZ | '2026-01-01 00:00:00Z'; '2026-01-01 00:00:00.5Z'; '2026-01-01 08:00:00'; '2026-01-01 10:00:00'
         TIMESTAMP | '2026-01-01 00:00:00Z'; '2026-01-01 09:00:00'; '2026-01-01 08:00:00.123'; '2026-01-02 10:00:00'
         """)
+    @Tag("ci")
     void randomRangesGiveTheRowsOfAScan(String type, String literals) throws SQLException {
         Random random = new Random(Seeds.orElse(type.hashCode()));
         String[] values = literals.replace(" + ", " || ").split("; ");

@@ -13,11 +13,13 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A table whose index has several attributes in its keys, beside the same table without an index. */
+@Tag("ci")
 final class MultiAttributeKeysTest extends DoctoredDatabase {
     private static final long SEED = Seeds.orElse(1);
     private static final int QUERIES = Integer.getInteger("keys.queries", 15);

@@ -34,12 +34,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two clients that share no catalog alter and write one table. */
+@Tag("ci")
 final class SchemaRecordTest extends DoctoredDatabase {
 
     private static final String CREATE = "CREATE TABLE memo (id INTEGER PRIMARY KEY, n INTEGER)";

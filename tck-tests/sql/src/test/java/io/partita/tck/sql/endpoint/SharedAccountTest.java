@@ -17,11 +17,13 @@ import java.sql.SQLInvalidAuthorizationSpecException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Applications that share an account, a server or a directory. */
 @Timeout(90)
+@Tag("ci")
 class SharedAccountTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE owners (id SERIAL PRIMARY KEY, mail TEXT UNIQUE)",

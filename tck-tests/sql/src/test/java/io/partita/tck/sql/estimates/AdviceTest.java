@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class AdviceTest {
 
     /** A change of a table waits seconds there, so the cases run side by side. */
     @Test
+    @Tag("ci")
     void atAmazon() throws InterruptedException, ExecutionException {
         List<Callable<String>> cases = CASES.lines()
                 .map(line -> line.split(" *\\| ", 2))

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes of the protocol and expiry keep the rules of SQL tables. */
+@Tag("ci")
 class GateTest {
     private static final String DONE = "{}";
     private static final String ALWAYS = " WITH (constraints = 'always')";

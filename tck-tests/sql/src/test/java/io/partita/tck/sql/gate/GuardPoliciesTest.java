@@ -34,12 +34,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rights on guards follow from those on their table. */
+@Tag("ci")
 class GuardPoliciesTest {
     private static final String WILDCARD = allow("'dynamodb:*'", "partita_guards_*", "");
     private static final String DESCRIBE = allow("'dynamodb:DescribeTable','dynamodb:ListTagsOfResource'", "*", "");

@@ -10,6 +10,7 @@ import io.partita.engine.api.StoreLocation;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
 import java.nio.file.Path;
@@ -26,12 +27,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three clients mix SQL, the protocol and expiry on one table. The lowest bits of a seed choose its options. */
+@Tag("ci")
 class MixedHistoriesTest {
     private static final int STEPS = Integer.getInteger("gate.steps", 50);
     private static final int IDS = 12;
 
     static LongStream seeds() {
-        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", 6)));
+        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", Level.pick(2, 6))));
     }
 
     @ParameterizedTest

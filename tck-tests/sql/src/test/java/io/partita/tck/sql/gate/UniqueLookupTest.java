@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code unique_indexes = false}, the guard is the only record of a unique value, and queries find rows by it. */
+@Tag("ci")
 class UniqueLookupTest {
     private static final String OPTION = " WITH (unique_indexes = false)";
     private static final String USERS =

@@ -18,14 +18,15 @@ final class GoldenReplay {
     private GoldenReplay() {}
 
     /** Returns how many statements were checked. */
-    static int run(String name, Property property) throws IOException, SQLException {
+    static int run(Property property) throws IOException, SQLException {
         SoftAssertions softly = new SoftAssertions();
         int checked = 0;
         for (Path file : GoldenTest.chosen()) {
             if (GoldenFile.name(file).startsWith("transaction")) {
                 continue;
             }
-            try (Scenario scenario = new Scenario("jdbc:partita:mem:" + name + "-" + GoldenFile.name(file), Map.of())) {
+            Home home = new MemoryHome();
+            try (Scenario scenario = new Scenario(home.open(), Map.of())) {
                 for (Block block : Block.parse(Files.readAllLines(file))) {
                     if (block.is("schema")) {
                         scenario.define(block);
@@ -44,6 +45,8 @@ final class GoldenReplay {
                         }
                     }
                 }
+            } finally {
+                home.close();
             }
         }
         softly.assertAll();

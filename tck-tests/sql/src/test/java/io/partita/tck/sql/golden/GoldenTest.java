@@ -2,12 +2,14 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden");
     private static final List<Integer> CLUSTER_PARTITIONS = List.of(1, 16);
-    /** While files take turns, one in so many runs on a cluster, where it takes twenty times as long as in memory. */
+    /** In CI, one file in so many runs on a cluster, where it takes twenty times as long as in memory. */
     private static final int CLUSTER_TURNS = 10;
 
     /** UTC, and zones west and east of it, where a moment may belong to another day. */
@@ -37,25 +39,28 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Whether a file runs either on disk and in a session or over HTTP, and only some on a cluster. The profile cluster runs each on all. */
-    private static final boolean TAKES_TURNS = Boolean.getBoolean("golden.turns");
+    /** Beside its run in memory, a file runs in one of these ways in mvn verify, and in another in CI. */
+    private enum Way {
+        ON_DISK,
+        LITTLE_MEMORY,
+        NO_PUSH_DOWN,
+        HTTP,
+        SESSION
+    }
 
     @TempDir
     private Path directory;
 
     @TestFactory
     List<DynamicContainer> inMemory() throws IOException {
-        return containers(
-                file -> new GoldenFile(
-                        file, Home.at("jdbc:partita:mem:golden-" + GoldenFile.name(file)), Differences.NONE),
-                chosen(),
-                RECORD);
+        return containers(file -> new GoldenFile(file, new MemoryHome(), Differences.NONE), chosen(), RECORD);
     }
 
     @TestFactory
+    @Tag("scaled")
     List<DynamicContainer> onDisk() throws IOException {
         return compared(
-                turn(0, 2),
+                turn(Way.ON_DISK),
                 file -> new GoldenFile(
                         file,
                         Home.at("jdbc:partita:file:" + directory.resolve(GoldenFile.name(file))),
@@ -64,55 +69,46 @@ class GoldenTest {
 
     /** Sorts, groups, joins and windows go on in temporary files after a few rows. */
     @TestFactory
+    @Tag("scaled")
     List<DynamicContainer> withLittleMemory() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-little-memory.txt"));
         return compared(
-                chosen(),
-                file -> new GoldenFile(
-                        file,
-                        Home.at(
-                                "jdbc:partita:mem:tight-" + GoldenFile.name(file),
-                                Map.of("maxIntermediateBytes", "4000")),
-                        differences));
+                turn(Way.LITTLE_MEMORY),
+                file -> new GoldenFile(file, new MemoryHome(Map.of("maxIntermediateBytes", "4000")), differences));
     }
 
     /** The driver computes what the engine otherwise would, as it does at other endpoints. */
     @TestFactory
+    @Tag("scaled")
     List<DynamicContainer> withoutPushDown() throws IOException {
         return compared(
-                chosen(),
-                file -> new GoldenFile(
-                        file,
-                        Home.at("jdbc:partita:mem:plain-" + GoldenFile.name(file), Map.of("pushDown", "false")),
-                        Differences.NONE));
+                turn(Way.NO_PUSH_DOWN),
+                file -> new GoldenFile(file, new MemoryHome(Map.of("pushDown", "false")), Differences.NONE));
     }
 
     /** A prefix changes every request, and transactions and backups make the most kinds of them. */
     @TestFactory
+    @Tag("ci")
     List<DynamicContainer> withAPrefix() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-prefix.txt"));
         return compared(
                 chosen().stream()
                         .filter(file -> GoldenFile.name(file).matches("(transaction|atomic|locking|backups).*"))
                         .toList(),
-                file -> new GoldenFile(
-                        file,
-                        Home.at("jdbc:partita:mem:prefixed-" + GoldenFile.name(file), Map.of("tablePrefix", "shop_")),
-                        differences));
+                file -> new GoldenFile(file, new MemoryHome(Map.of("tablePrefix", "shop_")), differences));
     }
 
     /** All other tests have the zone of the machine. */
     @TestFactory
+    @Tag("ci")
     List<DynamicContainer> inTimeZones() throws IOException {
         List<DynamicContainer> containers = new ArrayList<>();
         for (String zone : ZONES) {
-            String name = zone.substring(zone.indexOf('/') + 1);
             List<Path> ofDates = chosen().stream()
                     .filter(file -> OF_DATES.stream().anyMatch(GoldenFile.name(file)::startsWith))
                     .toList();
             for (Path file : RECORD ? List.<Path>of() : ofDates) {
-                Home home = Home.at(
-                        "jdbc:partita:mem:golden-" + GoldenFile.name(file) + "-" + name, Map.of("timeZone", zone));
+                Home home = new MemoryHome(Map.of("timeZone", zone));
                 List<DynamicTest> tests = new GoldenFile(file, home, Differences.NONE).tests(false);
                 containers.add(inOrder(GoldenFile.name(file) + " in " + zone, tests));
             }
@@ -121,15 +117,17 @@ class GoldenTest {
     }
 
     @TestFactory
+    @Tag("scaled")
     List<DynamicContainer> overHttp() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
-        return compared(turn(1, 2), file -> new GoldenFile(file, new ServerHome(), differences));
+        return compared(turn(Way.HTTP), file -> new GoldenFile(file, new ServerHome(), differences));
     }
 
     @TestFactory
+    @Tag("scaled")
     List<DynamicContainer> inSessions() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
-        return compared(turn(0, 2), file -> new GoldenFile(file, new ServerHome().withSessions(), differences));
+        return compared(turn(Way.SESSION), file -> new GoldenFile(file, new ServerHome().withSessions(), differences));
     }
 
     @TestFactory
@@ -137,11 +135,7 @@ class GoldenTest {
     @Tag("extended")
     List<DynamicContainer> throughTheCacheOfTheDriver() throws IOException {
         return compared(
-                chosen(),
-                file -> new GoldenFile(
-                        file,
-                        Home.at("jdbc:partita:mem:cached-" + GoldenFile.name(file), Map.of("cache", "true")),
-                        Differences.NONE));
+                chosen(), file -> new GoldenFile(file, new MemoryHome(Map.of("cache", "true")), Differences.NONE));
     }
 
     @TestFactory
@@ -164,7 +158,7 @@ class GoldenTest {
         int clusterCount = CLUSTER_PARTITIONS.size();
         for (int turn = 0; turn < clusterCount; turn++) {
             int partitions = CLUSTER_PARTITIONS.get(turn);
-            List<Path> files = turn(0, CLUSTER_TURNS);
+            List<Path> files = turn(i -> i % CLUSTER_TURNS == 0);
             ClusterHome cluster = new ClusterHome(directory.resolve("cluster-" + partitions), partitions);
             List<DynamicNode> nodes = new ArrayList<>();
             for (int i = turn; i < files.size(); i += clusterCount) {
@@ -210,10 +204,17 @@ class GoldenTest {
         return RECORD ? List.of() : containers(opening, files, false);
     }
 
-    private static List<Path> turn(int turn, int turns) throws IOException {
+    private static List<Path> turn(Way way) throws IOException {
+        int shift = Level.CURRENT == Level.CI ? 2 : 0;
+        return turn(i -> Way.values()[(i + shift) % Way.values().length] == way);
+    }
+
+    /** The files at some positions. At the level all, and if files are named, none is left out. */
+    private static List<Path> turn(IntPredicate positions) throws IOException {
         List<Path> files = chosen();
         return IntStream.range(0, files.size())
-                .filter(i -> !TAKES_TURNS || System.getProperty("golden.file") != null || i % turns == turn)
+                .filter(i ->
+                        Level.CURRENT == Level.ALL || System.getProperty("golden.file") != null || positions.test(i))
                 .mapToObj(files::get)
                 .toList();
     }

@@ -33,7 +33,7 @@ class GridEditsTest {
     @ParameterizedTest(name = "over HTTP: {0}")
     @ValueSource(booleans = {false, true})
     void aCellThatIsWrittenBackLeavesItsItemUnchanged(boolean overHttp) throws SQLException {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         // A store refuses a map with an empty name.
         Iterator<AttributeValue> values = Stream.generate(new RandomItems(random)::value)
                 .filter(value -> !ValueJson.of(value).contains("\"\":"))

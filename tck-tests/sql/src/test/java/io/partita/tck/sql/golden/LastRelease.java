@@ -2,8 +2,8 @@ package io.partita.tck.sql.golden;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.partita.tck.fixtures.Prerequisite;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,9 @@ final class LastRelease {
     /** The lines of each file that a pathspec matches. Skips the test in a copy of the sources that lacks the history. */
     static Map<Path, List<String>> files(String pathspec) throws IOException, InterruptedException {
         String commit = commit();
-        assumeTrue(isInHistory(commit), "git does not find the release " + commit + "; try 'git fetch --unshallow'");
+        Prerequisite.require(
+                isInHistory(commit),
+                "the commit " + commit + " for ReleasedGoldenTest; use a clone, and 'git fetch --unshallow'");
         Process git = start("git", "archive", "--format=zip", commit, pathspec);
         Map<Path, List<String>> files = new TreeMap<>();
         try (ZipInputStream zip =

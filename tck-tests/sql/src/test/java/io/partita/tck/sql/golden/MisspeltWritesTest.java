@@ -14,9 +14,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misspells the names in the writes of the golden files, one at a time. */
+@Tag("ci")
 class MisspeltWritesTest {
     private static final Pattern WRITE = Pattern.compile("(?:UPDATE|DELETE FROM|\\w+ INTO) (\\w+)");
 
@@ -33,7 +35,7 @@ class MisspeltWritesTest {
 
     @Test
     void dataChangesOnlyWhereAbsenceIsExpectedAndNeverWithoutAWarning() throws IOException, SQLException {
-        assertThat(GoldenReplay.run("misspelt", this::check)).isGreaterThan(200);
+        assertThat(GoldenReplay.run(this::check)).isGreaterThan(200);
         assertThat(refused).isGreaterThan(50);
         assertThat(warned).isGreaterThan(20);
     }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What statements and transactions see beside writers: embedded, through a server, and in a cluster. */
+@Tag("ci")
 class OneStateTest {
 
     @Nested

@@ -2,14 +2,20 @@ package io.partita.tck.sql.golden;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.WritePlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whether every access path and every step that a plan can have stands in some golden plan. */
@@ -17,6 +23,37 @@ class PlanCoverageTest {
     private static final Path FILES = Path.of("src", "test", "resources", "golden");
 
     private static final Set<String> STEPS = steps();
+
+    /** How EXPLAIN begins the cases that it does not call by their names. */
+    private static final Map<Class<?>, String> TITLES = Map.ofEntries(
+            Map.entry(AccessPath.Union.class, "KeyUnion"),
+            Map.entry(RowNode.AllAttributes.class, "Project \\*"),
+            Map.entry(RowNode.StageRows.class, "Rows of \\w+$"),
+            Map.entry(RowNode.CommonUse.class, "Rows of \\w+ \\(table"),
+            Map.entry(RowNode.SetOperation.class, "Union"),
+            Map.entry(RowNode.OnlyIf.class, "Only if"),
+            Map.entry(RowNode.WithSubqueries.class, "Subquery"),
+            Map.entry(WritePlan.Steps.class, "Write in steps"),
+            Map.entry(WritePlan.PutEach.class, "Put each row into"),
+            Map.entry(WritePlan.UpdateEach.class, "Update each of"),
+            Map.entry(WritePlan.DeleteEach.class, "Delete each of"),
+            Map.entry(WritePlan.EachFound.class, "(Update|Delete) each of"));
+
+    /** An access has no line but that of its path. */
+    static Stream<Class<?>> cases() {
+        return Stream.of(AccessPath.class, RowNode.class, WritePlan.class)
+                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                .filter(type -> type != RowNode.Access.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void eachCaseStandsInAGoldenPlan(Class<?> type) {
+        Pattern title = Pattern.compile(TITLES.getOrDefault(type, type.getSimpleName()) + "([ ,].*)?");
+        assertThat(STEPS.stream().anyMatch(title.asMatchPredicate()))
+                .as("a golden plan has the step %s", title)
+                .isTrue();
+    }
 
     private static Set<String> steps() {
         Set<String> steps = new TreeSet<>();
@@ -101,7 +138,7 @@ class PlanCoverageTest {
                 "Update .*",
                 "Delete .*",
             })
-    void standsInAGoldenPlan(String step) {
+    void eachVariantStandsInAGoldenPlan(String step) {
         assertThat(STEPS).anyMatch(line -> line.matches(step));
     }
 }

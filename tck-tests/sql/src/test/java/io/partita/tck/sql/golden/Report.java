@@ -58,6 +58,20 @@ final class Report {
         return sections;
     }
 
+    /** The part of an answer that all releases and protocols share. Messages, warnings, plans and costs may differ. */
+    static List<String> essence(Block block) {
+        if (block.has(ERROR)) {
+            return List.of(ERROR, block.section(ERROR).get(0));
+        } else if (block.has(COUNT)) {
+            return List.of(COUNT, block.section(COUNT).get(0));
+        } else if (block.statement().toUpperCase(Locale.ROOT).startsWith("EXPLAIN")) {
+            return List.of(PLAN);
+        } else if (block.has(UNORDERED)) {
+            return block.section(UNORDERED).stream().sorted().toList();
+        }
+        return block.section(ROWS);
+    }
+
     /** A block to which no answer was recorded yet. */
     private static boolean isNew(Block block) {
         return block.sections().entrySet().stream()

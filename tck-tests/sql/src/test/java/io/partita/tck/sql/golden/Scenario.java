@@ -27,6 +27,9 @@ final class Scenario implements AutoCloseable {
     private final Database database;
     private Map<String, List<String>> before = Map.of();
 
+    /** Whether the last judgement has found the tables equal to {@link #before}, and nothing has run since. */
+    private boolean isUnchanged;
+
     /** On the database of a URL, whose connections have these properties unless a statement has others. */
     Scenario(String url, Map<String, String> properties) throws SQLException {
         this.database = new Database(url, properties);
@@ -34,6 +37,7 @@ final class Scenario implements AutoCloseable {
 
     /** Executes what stands in a schema block, statements that end with a semicolon at the end of a line. */
     void define(Block block) throws SQLException {
+        isUnchanged = false;
         for (String statement : (block.statement() + "\n").split(";\\s*\n", -1)) {
             if (!statement.isBlank()) {
                 database.execute(statement);
@@ -43,6 +47,7 @@ final class Scenario implements AutoCloseable {
 
     /** Inserts the items of a data block, one a line, into the table that its title names, whatever that declares. */
     void load(Block block) throws SQLException {
+        isUnchanged = false;
         try (Statement insert =
                 database.connection(Map.of("dialect", "partiql")).createStatement()) {
             for (String item : block.text()) {
@@ -55,12 +60,15 @@ final class Scenario implements AutoCloseable {
 
     /** Executes a statement and says what it answered. */
     Answer execute(Block block) throws SQLException {
-        before = database.dump();
+        if (!isUnchanged) {
+            before = database.dump();
+        }
         return ask(block, block.statement());
     }
 
     /** Executes another text with the options and parameters of a block. */
     Answer ask(Block block, String text) throws SQLException {
+        isUnchanged = false;
         return Answer.of(connection(block), text, parameters(block));
     }
 
@@ -90,6 +98,7 @@ final class Scenario implements AutoCloseable {
                 askOracle(block, answer);
             }
         }
+        isUnchanged = !mayChange && !isReturning(block);
     }
 
     private static boolean isReturning(Block block) {

@@ -16,9 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wraps each query of the golden files in a derived table, a common table, or a UNION ALL with an empty branch. */
+@Tag("ci")
 class WrappedQueriesTest {
     private static final Pattern HINTS = Pattern.compile("^SELECT (/\\*\\+.*?\\*/)");
 
@@ -38,7 +40,7 @@ class WrappedQueriesTest {
 
     @Test
     void rowsTypesAndHintsStay() throws IOException, SQLException {
-        assertThat(GoldenReplay.run("wrapped", this::check)).isGreaterThan(1_000);
+        assertThat(GoldenReplay.run(this::check)).isGreaterThan(1_000);
     }
 
     private boolean check(Scenario scenario, Block block, SoftAssertions softly) throws SQLException {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Writers with {@code writeLocks=true}, none of which repeats a transaction. */
+@Tag("ci")
 class WriteLocksTest {
     private static final int CONNECTIONS = Integer.getInteger("locks.connections", 4);
     private static final int ROUNDS = Integer.getInteger("locks.rounds", 6);
@@ -43,7 +44,6 @@ class WriteLocksTest {
     }
 
     @Nested
-    @Tag("extended")
     class AtAmazon extends Writers {
         @Override
         Home home() {

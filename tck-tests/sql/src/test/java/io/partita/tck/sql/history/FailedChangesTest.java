@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,13 +15,13 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Lets one request of a change fail. The change must happen at most once, and as its client reports. */
+@Tag("ci")
 class FailedChangesTest {
     private static final String BEFORE = "id=1 v=1";
     private static final Map<String, String> ROW_AFTER = Map.of(
@@ -34,27 +35,16 @@ class FailedChangesTest {
         DENIAL
     }
 
-    /** Each run takes other requests. */
-    @TestFactory
-    Stream<DynamicTest> atSomeRequests() {
-        Random random = new Random(Seeds.fresh());
-        return tests(kind -> kind == World.Kind.SERVER ? 12 : 60, random);
-    }
-
-    @Tag("cluster")
-    @Tag("extended")
+    /** The level all leaves nothing out. Below it, the seed chooses a sample. */
     @TestFactory
     Stream<DynamicTest> atEachRequest() {
-        return tests(kind -> 1, new Random(0));
-    }
-
-    private static Stream<DynamicTest> tests(Function<World.Kind, Integer> strides, Random random) {
+        Random random = new Random(Seeds.one());
         List<DynamicTest> tests = new ArrayList<>();
         for (World.Kind kind : List.of(World.Kind.SERVER, World.Kind.AMAZON)) {
             for (String sql : new TreeSet<>(ROW_AFTER.keySet())) {
                 for (Fault fault : Fault.values()) {
                     tests.add(dynamicTest(kind + ", " + fault + ": " + sql, () -> {
-                        int stride = strides.apply(kind);
+                        int stride = Level.pick(kind == World.Kind.SERVER ? 12 : 60, 1);
                         int step = random.nextInt(stride);
                         while (failAt(kind, sql, fault, step)) {
                             step += stride;

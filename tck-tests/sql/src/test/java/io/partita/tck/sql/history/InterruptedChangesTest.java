@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes that are cancelled, refused or raced, one story a test. */
+@Tag("ci")
 class InterruptedChangesTest {
     private static final String NEW_KEY = "ALTER TABLE items DROP PRIMARY KEY, ADD PRIMARY KEY (shelf, id)";
     private static final String CONVERT = "ALTER TABLE items ALTER COLUMN v TYPE BIGINT USING v * 100";

@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Stops ALTER TYPE after more and more of its writes. Another client then finishes it. */
+@Tag("ci")
 class InterruptedTypeChangesTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TYPE mood AS ENUM ('sad', 'ok')",

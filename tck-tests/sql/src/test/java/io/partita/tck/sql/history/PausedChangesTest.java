@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.ServiceLoader;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -25,6 +25,7 @@ import org.junit.jupiter.api.TestFactory;
  * Pauses each kind of change at each of its steps until another client, whose clock is wrong, has taken it over and gone on. Both
  * clients must get the answers of some serial order, as an embedded database gives them.
  */
+@Tag("ci")
 class PausedChangesTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE owners (id INT PRIMARY KEY)",
@@ -95,21 +96,10 @@ class PausedChangesTest {
             new Change("TRUNCATE pets", READ, INSERT, READ),
             new Change("DROP TABLE pets", UPDATE, SCHEMA.get(2), INSERT));
 
-    /** Each run takes other steps of each change. */
-    @TestFactory
-    Stream<DynamicTest> atSomeSteps() {
-        Random random = new Random(Seeds.fresh());
-        return tests(kind -> kind == World.Kind.SERVER ? 4 : 16, random);
-    }
-
-    @Tag("cluster")
-    @Tag("extended")
+    /** The level all leaves nothing out. Below it, the seed chooses a sample. */
     @TestFactory
     Stream<DynamicTest> atEachStep() {
-        return tests(kind -> 1, new Random(0));
-    }
-
-    private static Stream<DynamicTest> tests(Function<World.Kind, Integer> strides, Random random) {
+        Random random = new Random(Seeds.one());
         return CHANGES.stream().flatMap(change -> {
             List<History> serial = IntStream.rangeClosed(0, change.meanwhile().size())
                     .mapToObj(position -> serial(change, position))
@@ -120,7 +110,7 @@ class PausedChangesTest {
                             || change.sql().equals(NEW_KEY))
                     .filter(kind -> kind == World.Kind.SERVER || !change.setUp().contains(UNINDEXED))
                     .map(kind -> dynamicTest(kind + ": " + change.sql(), () -> {
-                        int stride = strides.apply(kind);
+                        int stride = Level.pick(kind == World.Kind.SERVER ? 16 : 64, 1);
                         int step = random.nextInt(stride);
                         while (pauseAt(kind, change, step, serial)) {
                             step += stride;

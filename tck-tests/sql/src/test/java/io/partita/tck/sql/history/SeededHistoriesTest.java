@@ -8,6 +8,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.history.RandomStatements.Statement;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Random writes, changes, backups and restores of two clients with wrong clocks. In each round one client is paused at a random step,
  * and the other works meanwhile. The answers must be those of the {@link Model} in some serial order.
  */
+@Tag("ci")
 class SeededHistoriesTest {
     private static final int ROUNDS = 12;
     private static final String VIOLATION = "no serial order gives these answers";
@@ -74,7 +77,7 @@ class SeededHistoriesTest {
 
     @TestFactory
     Stream<DynamicTest> agreeWithTheModel() {
-        return Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("history.seeds", 8)))
+        return Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("history.seeds", Level.pick(2, 8))))
                 .boxed()
                 .flatMap(seed -> Stream.of(World.Kind.SERVER, World.Kind.AMAZON)
                         .map(kind -> dynamicTest(kind + ", seed " + seed, () -> live(kind, seed, Defect.NONE))));

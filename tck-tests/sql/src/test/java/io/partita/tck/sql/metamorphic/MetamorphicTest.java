@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.parser.syntax.Query;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.oracle.Dialect;
 import io.partita.tck.sql.oracle.Expected;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.TestFactory;
  * runs as many from the first one on.
  */
 class MetamorphicTest {
-    private static final long SEEDS = Long.getLong("metamorphic.seeds", 100);
+    private static final long SEEDS = Long.getLong("metamorphic.seeds", Level.pick(25, 100));
     private static final int QUERIES = 6;
 
     /** How the paths were reached, over all seeds, so that a run that never leaves the scan does not pass. */

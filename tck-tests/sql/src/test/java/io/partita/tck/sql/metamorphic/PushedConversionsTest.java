@@ -9,10 +9,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A condition that converts its operands finds the same rows in the store as in the planner. */
+@Tag("ci")
 class PushedConversionsTest {
     private static final List<String> VALUES = List.of(
             "0",

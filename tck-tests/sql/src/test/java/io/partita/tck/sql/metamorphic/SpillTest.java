@@ -61,7 +61,7 @@ class SpillTest {
     @ParameterizedTest
     @ValueSource(ints = {3_000, 40_000})
     void theRowsDoNotDependOnTheMemory(int bytes) throws Exception {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         String url = "jdbc:partita:mem:spill" + bytes + "?scanPolicy=allow&scanSegments=3";
         try (Connection roomy = DriverManager.getConnection(url);
                 Connection tight = DriverManager.getConnection(url + "&maxIntermediateBytes=" + bytes)) {

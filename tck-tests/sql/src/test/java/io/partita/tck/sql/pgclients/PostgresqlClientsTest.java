@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real clients take the same steps on Partita and on PostgreSQL, and must print the same. */
-@Tag("psql")
+@Tag("postgresql")
 class PostgresqlClientsTest {
     private static final Path SCRIPTS = Path.of("src/test/resources/pgclients");
 

@@ -12,11 +12,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Amazon's backups have no schema records, so the driver carries them. */
+@Tag("ci")
 class RestoresAtAmazonTest {
     private static final String SEATS = """
             CREATE TABLE seats (hall INT, line INT, seat INT, code TEXT UNIQUE, num SERIAL, PRIMARY KEY (hall, line, seat))

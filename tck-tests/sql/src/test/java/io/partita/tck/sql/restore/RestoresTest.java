@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** RESTORE, embedded and through a server, with and without a prefix. */
 @ParameterizedClass
 @CsvSource({"false, ''", "false, shop_", "true, ''", "true, shop_"})
+@Tag("ci")
 class RestoresTest {
     private final Home home;
     private final String url;

@@ -19,11 +19,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that no statement finishes, and backups of tables that a statement has not finished with. */
+@Tag("ci")
 class UnfinishedRestoresTest {
     private final DoctoredEndpoint server = new DoctoredEndpoint();
     private final Backups backups = server.store().backups();

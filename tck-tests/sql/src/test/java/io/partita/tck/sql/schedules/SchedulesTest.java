@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Source: <a href="https://www.postgresql.org/docs/15/transaction-iso.html">Transaction Isolation</a>.
  */
+@Tag("ci")
 class SchedulesTest {
     private static final int SCHEDULES = Integer.getInteger("schedules", 400);
 
@@ -124,7 +125,7 @@ class SchedulesTest {
 
     private static void check(Connector database, int schedules, int isolation, Predicate<Schedule> isAllowed)
             throws SQLException {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         try (Connection observer = database.connect();
                 Connection first = database.connect();
                 Connection second = database.connect();

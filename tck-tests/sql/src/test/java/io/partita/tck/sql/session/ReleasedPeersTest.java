@@ -5,6 +5,7 @@ import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ReleasedJar;
 import io.partita.tck.fixtures.ServingProcess;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -15,20 +16,47 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The drivers of this build and of the last release share the server of either. Needs {@code -Dreleased.jar=PATH}. */
-@EnabledIfSystemProperty(named = "released.jar", matches = ".+")
+/** The drivers of this build and of a release share the server of either. */
+@Tag("ci")
 @Timeout(600)
 class ReleasedPeersTest {
+    @TempDir
+    private Path directory;
+
+    private interface Meeting {
+        void run(Driver released, String url) throws SQLException;
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void bothDriversWorkWithTheirDefaults(boolean isServerReleased, @TempDir Path directory) throws Exception {
-        String jar = System.getProperty("released.jar");
+    void bothDriversHaveSessions(boolean isServerReleased) throws Exception {
+        meet(ReleasedJar.LAST, isServerReleased, (released, url) -> {
+            work(released, url + "&execution=server");
+            work(released, url + "&execution=server&dialect=postgresql&tablePrefix=pg_");
+            work(released, url + "&execution=driver&tablePrefix=far_");
+        });
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReleaseWithoutSessionsWorksWithTheDefaults(boolean isServerReleased) throws Exception {
+        meet("0.3.0", isServerReleased, (released, url) -> {
+            work(released, url);
+            assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
+                            .close()))
+                    .isEqualTo(isServerReleased ? "08001" : "done");
+        });
+    }
+
+    private void meet(String version, boolean isServerReleased, Meeting meeting) throws Exception {
+        String jar = ReleasedJar.of(version);
         // It stays open, because the threads of a driver outlive its connections.
         ClassLoader release =
                 new URLClassLoader(new URL[] {Path.of(jar).toUri().toURL()}, ClassLoader.getPlatformClassLoader());
@@ -41,16 +69,16 @@ class ReleasedPeersTest {
             (isServerReleased ? server.of(jar) : server)
                     .start("-XX:TieredStopAtLevel=1")
                     .awaitReady();
-            String url = server.url() + "?silenceTimeout=60";
-            try (Connection former = released.connect(url, new Properties());
-                    Connection current = DriverManager.getConnection(url)) {
-                share("theirs", former, current);
-                share("ours", current, former);
-                keepUniqueValues(former, current);
-            }
-            assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
-                            .close()))
-                    .isEqualTo("done");
+            meeting.run(released, server.url() + "?silenceTimeout=60");
+        }
+    }
+
+    private static void work(Driver released, String url) throws SQLException {
+        try (Connection former = released.connect(url, new Properties());
+                Connection current = DriverManager.getConnection(url)) {
+            share("theirs", former, current);
+            share("ours", current, former);
+            keepUniqueValues(former, current);
         }
     }
 

@@ -25,12 +25,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A server in a process with a heap of 512 MB. */
 @Timeout(600)
+@Tag("ci")
 class SessionProcessTest {
     private static final String LOOKUP = "SELECT id FROM wide WHERE id = 7";
 
@@ -44,6 +46,7 @@ class SessionProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void aThousandSessionsWorkBesideGreedyOnes(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("log");
         try (ServingProcess server =

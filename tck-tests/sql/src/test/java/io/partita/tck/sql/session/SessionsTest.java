@@ -43,6 +43,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +200,7 @@ class SessionsTest {
     }
 
     @Test
+    @Tag("ci")
     void aReadGoesOnAtAnotherNodeAndReturnsLater() throws Exception {
         Relay second = closing(new Relay(serve(10).address().getPort()));
         Connection moving = connect("server", relay.port(), second.port());
@@ -214,6 +216,7 @@ class SessionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"silenceTimeout=4", "silenceTimeout=3600&requestTimeout=6"})
+    @Tag("ci")
     void aFrozenSessionIsLeft(String limits) throws Exception {
         Connection impatient = closing(DriverManager.getConnection(
                 "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&" + limits));

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Everyday queries run under the default scan policy, and read at most twice the rows that PostgreSQL takes from its indexes,
  * plus 64. {@code -Dtraffic.orders=2000000} sets the size. At every size a customer has 20 orders, a day 288, and 400 are open.
  */
+@Tag("ci")
 class LargeTableTrafficTest {
     private static final int ORDERS = Integer.getInteger("traffic.orders", 16_000);
     private static final int CUSTOMERS = ORDERS / 20;

@@ -20,7 +20,7 @@ final class OverlaidRowsTest {
 
     @Test
     void rowsWithChangesOverThemReadAsIfTheChangesWereCommitted() {
-        Random random = new Random(Seeds.fresh());
+        Random random = new Random(Seeds.one());
         for (int round = 0; round < 300; round++) {
             try (OrderedStore store = OrderedStores.inMemory()) {
                 store.commit(batch(random));

@@ -1,4 +1,4 @@
-package io.partita.tck.sql.combination;
+package io.partita.tck.sql.golden;
 
 import io.partita.pgwire.ListenerLimits;
 import io.partita.pgwire.PostgresqlListener;
@@ -14,14 +14,14 @@ import java.time.Duration;
 import java.util.Map;
 
 /** PostgreSQL's JDBC driver, connected to a gateway of its own in front of a database. */
-final class GatewayClient implements AutoCloseable {
+public final class GatewayClient implements AutoCloseable {
     private static final ListenerLimits PATIENT = new ListenerLimits(8, Duration.ofMinutes(5), Duration.ofMinutes(5));
 
     private final GatewayEntrance entrance;
     private final PostgresqlListener listener;
     private final Connection connection;
 
-    GatewayClient(String url) throws IOException, SQLException {
+    public GatewayClient(String url) throws IOException, SQLException {
         entrance = new GatewayEntrance(url, Map.of(), false, 8);
         listener = PostgresqlListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -34,8 +34,8 @@ final class GatewayClient implements AutoCloseable {
                 "");
     }
 
-    Outcome execute(String sql) {
-        return Outcome.of(connection, sql);
+    public Connection connection() {
+        return connection;
     }
 
     @Override
