@@ -14,7 +14,7 @@
 
   <properties>
     <module.name>io.partita.shell</module.name>
-    <!-- Most other modules wait for the tests of this one. -->
+    <!-- The longest tests of the build wait for this module. -->
     <forkCount>2</forkCount>
   </properties>
 
@@ -26,6 +26,10 @@
     <dependency>
       <groupId>io.partita</groupId>
       <artifactId>partita-pgwire</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-parser</artifactId>
     </dependency>
     <dependency>
       <groupId>io.partita</groupId>

@@ -218,6 +218,7 @@ alteration
     | (DISABLE | ENABLE) TRIGGER ALL
     | VALIDATE CONSTRAINT identifier
     | SET (LPAREN option (COMMA option)* RPAREN | option (COMMA option)*)
+    | RESET_OPTIONS LPAREN identifier (COMMA identifier)* RPAREN
     | RENAME TO identifier
     | RENAME (CONSTRAINT | INDEX | KEY | COLUMN)? identifier TO identifier
     | foreignOption+

@@ -86,7 +86,7 @@ public final class DirectConnection implements AutoCloseable {
     public Execution newExecution(SessionOptions options, Execution.Deadline deadline) {
         Execution execution = new Execution(
                 options, 0, (int) connection.settings().number(ConnectionProperty.FETCH_SIZE), deadline, timeZone());
-        execution.continueFrom(connection.drawn());
+        connection.attach(execution);
         return execution;
     }
 

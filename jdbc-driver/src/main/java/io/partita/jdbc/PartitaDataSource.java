@@ -91,6 +91,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return get(ConnectionProperty.UNKNOWN_NAMES);
     }
 
+    public void setEdition(@Nullable String value) {
+        put(properties, ConnectionProperty.EDITION, value);
+    }
+
+    public String getEdition() {
+        return get(ConnectionProperty.EDITION);
+    }
+
     public void setScanPolicy(@Nullable String value) {
         put(properties, ConnectionProperty.SCAN_POLICY, value);
     }

@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -59,6 +60,7 @@ final class SessionConnection extends TransactedConnection {
     private final LongSupplier nanoClock;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final DrawnNumbers drawn = new DrawnNumbers();
+    private final Set<Execution.Warning> warnedOfEdition = ConcurrentHashMap.newKeySet();
     // Weak, because a statement that its user forgot has nothing left to close.
     private final Set<SessionStatement> statements =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
@@ -87,6 +89,12 @@ final class SessionConnection extends TransactedConnection {
 
     DrawnNumbers drawn() {
         return drawn;
+    }
+
+    /** Gives a new execution what the connection remembers of earlier ones. */
+    void attach(Execution execution) {
+        execution.continueFrom(drawn);
+        execution.reportOnce(warnedOfEdition);
     }
 
     QueryEngine engine() {

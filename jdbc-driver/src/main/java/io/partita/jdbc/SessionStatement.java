@@ -200,7 +200,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         Execution begun = newExecution(connection.optionsIn(zone), zone, connection.deadline(timeoutSeconds()));
         ProgressListener listener = progressListener;
         begun.onProgress(progress -> listener.at(progress.task(), progress.rows(), progress.total()));
-        begun.continueFrom(connection.drawn());
+        connection.attach(begun);
         execution = begun;
         return begun;
     }

@@ -79,6 +79,40 @@ class MessageFlowTest {
         assertThat(client.ask(message('Q', bytes('\351', "")))).isEqualTo("E:22021 Z:I");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            /* a /* b */ TRUNCATE notes; */                 | I Z:I
+            /* a /* b */ TRUNCATE notes; -- */              | I Z:I
+            /* a /* b */ TRUNCATE notes;                    | E:42601 Z:I
+            SELECT /*+ /* b */ 1; TRUNCATE notes; --        | E:42601 Z:I
+            SELECT E'\\'; TRUNCATE notes                     | E:42601 Z:I
+            TRUNCATE notes; INSRT INTO notes VALUES (1)     | E:42601 Z:I
+            DELETE FROM notes; COMMIT; SELECT 'open         | E:42601 Z:I
+            DROP TABLE notes; DECLARE c CURSOR FOR SELEC 1  | E:42601 Z:I
+            """)
+    void neitherACommentNorAMalformedMessageRuns(String text, String answer) throws IOException {
+        client.ask(query("INSERT INTO notes VALUES (1)"));
+        assertThat(client.ask(query(text))).isEqualTo(answer);
+        assertThat(client.ask(query("SELECT id FROM notes"))).isEqualTo("T D:1 C:SELECT 1 Z:I");
+    }
+
+    @Test
+    void aWrongCountOfFormatsWritesNothing() throws IOException {
+        assertThat(client.ask(
+                        message('P', "", "INSERT INTO notes VALUES (1) RETURNING id", NONE),
+                        message('B', "", "", NONE, NONE, (short) 2, NONE, NONE),
+                        EXECUTE,
+                        SYNC))
+                .isEqualTo("1 2 E:08P01 Z:I");
+        assertThat(client.ask(query("SELECT id FROM notes"))).isEqualTo("T C:SELECT 0 Z:I");
+    }
+
+    @Test
+    void aSessionChoosesItsEdition() throws IOException {
+        client.ask(query("SET partita.edition = 2; CREATE TABLE three AS SELECT * FROM notes"));
+        assertThat(client.ask(query("INSERT INTO three VALUES (1), (1)"))).isEqualTo("C:INSERT 0 2 Z:I");
+    }
+
     @Test
     void anErrorSkipsToTheSyncAndUndoesThePipeline() throws IOException {
         assertThat(client.ask(

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.script.NestedComments;
 import io.partita.planner.compile.CompiledStatement;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.NameCheck;
@@ -51,7 +52,7 @@ public final class PreparedQuery {
     private long catalogVersion;
 
     PreparedQuery(QueryEngine engine, String text, SessionOptions options) {
-        this(engine, text, options, List.of());
+        this(engine, options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text, options, List.of());
     }
 
     private PreparedQuery(QueryEngine engine, String text, SessionOptions options, List<String> returned) {

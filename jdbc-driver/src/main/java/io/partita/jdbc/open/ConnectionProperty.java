@@ -24,6 +24,11 @@ public enum ConnectionProperty {
             "Whose rules apply where SQL, DynamoDB's PartiQL and PostgreSQL differ, for instance about absent attributes and division."),
     /** The old name of {@link #DIALECT}: it still works, and the driver does not list it. */
     MANNER("manner", "sql", "sql|partiql|postgresql", "The old name of dialect."),
+    EDITION(
+            "edition",
+            "1",
+            "1|2",
+            "Edition 2 replaces some harmful meanings of statements. New programs should choose it."),
     UNKNOWN_NAMES(
             "unknownNames",
             "auto",

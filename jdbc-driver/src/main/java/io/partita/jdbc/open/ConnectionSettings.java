@@ -135,7 +135,8 @@ public final class ConnectionSettings {
                 new WorkLimits(number(ConnectionProperty.MAX_SPILL_BYTES), (int)
                         number(ConnectionProperty.MAX_RECURSION_DEPTH)),
                 is(ConnectionProperty.PUSH_DOWN),
-                true);
+                true,
+                Integer.parseInt(text(ConnectionProperty.EDITION)));
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

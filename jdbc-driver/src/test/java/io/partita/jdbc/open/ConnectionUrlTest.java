@@ -127,7 +127,8 @@ class ConnectionUrlTest {
                         ThrottleOptions.DEFAULT,
                         WorkLimits.DEFAULT,
                         true,
-                        true));
+                        true,
+                        1));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();
@@ -189,7 +190,7 @@ class ConnectionUrlTest {
             jdbc:partita:mem:x?scanpolicy=allow        ; 22023 ; did you mean 'scanPolicy'?
             jdbc:partita:mem:x?ssl=true                ; 22023 ; did you mean 'tls'?
             jdbc:partita:mem:x?foo=1                   ; 22023 ; there are [
-            jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect, unknownNames
+            jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect, edition
             jdbc:partita:mem:x?scanPolicy=maybe        ; 22023 ; use reject or warn or allow
             jdbc:partita:mem:x?fetchSize=-1            ; 22023 ; a whole number from 0
             jdbc:partita:mem:x?fetchSize=99999999999   ; 22023 ; fetchSize

@@ -16,12 +16,14 @@ options {
 // UPDATE_FROM is the FROM that begins a statement with SET or REMOVE, and WRITE_WITH the WITH that begins a write.
 // MERGE_KEY is the KEY of MERGE INTO t KEY (a), NEXT_VALUE the NEXT of NEXT VALUE FOR, and ARRAY_BRACKETS the [] of a type.
 // Those from SIMILAR_TO to FIELDS_TO are given by ExpressionWords.
+// RESET_OPTIONS is the RESET of ALTER TABLE t RESET (fillfactor).
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
 tokens {
     QUERY_OPEN,
     SELECT_VALUE,
     COPY,
+    RESET_OPTIONS,
     SIMILAR_TO,
     OVERLAPS,
     ARGUMENT_NAME,
@@ -391,13 +393,13 @@ BACKQUOTED_NAME: '`' (~'`' | '``')+ '`';
 
 WHITE_SPACE: [ \t\r\n\f\u00A0\uFEFF]+ -> skip;
 LINE_COMMENT: '--' ~[\r\n]* -> skip;
-COMMENT: '/*' COMMENT_BODY? '*'+ '/' -> skip;
+COMMENT: '/*' COMMENT_BODY? '*'+ '/' -> channel(HIDDEN);
 HINT_OPEN: '/*+' -> pushMode(HINTS);
 
 // ---- what is not a token ----
 
 NAME_AFTER_NUMBER: (DIGIT+ ('.' DIGIT*)? | '.' DIGIT+) NAME_START NAME_PART*;
-UNTERMINATED_STRING: '\'' (~'\'' | '\'\'')*;
+UNTERMINATED_STRING: '\'' (~'\'' | '\'\'')* | 'E\'' (~['\\] | '\'\'' | '\\' .)* '\\'?;
 UNTERMINATED_NAME: '"' (~'"' | '""')*;
 UNTERMINATED_COMMENT: '/*' COMMENT_BODY? '*'*;
 UNKNOWN_SIGN: .;

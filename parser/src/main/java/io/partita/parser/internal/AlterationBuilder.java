@@ -55,12 +55,27 @@ final class AlterationBuilder {
             case PartitaParser.VALIDATE -> List.of(new Alteration.ValidateConstraint(name(0), position));
             case PartitaParser.SET ->
                 List.of(new Alteration.SetOptions(builders.definitions().options(context.option()), position));
+            case PartitaParser.RESET_OPTIONS -> List.of(reset());
             case PartitaParser.RENAME -> List.of(renaming());
             default ->
                 context.foreignOption().stream()
                         .map(builders.definitions()::tableOption)
                         .toList();
         };
+    }
+
+    static boolean isStorageOption(String name) {
+        return name.matches("(?i)fillfactor|autovacuum_\\w+");
+    }
+
+    private Alteration reset() {
+        for (PartitaParser.IdentifierContext option : context.identifier()) {
+            if (!isStorageOption(option.getText())) {
+                throw source.failure(
+                        option.start, "RESET takes only PostgreSQL's storage options; change this one with SET");
+            }
+        }
+        return builders.definitions().withoutEffect(context);
     }
 
     private Identifier name(int place) {

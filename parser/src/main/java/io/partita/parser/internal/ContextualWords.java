@@ -27,9 +27,19 @@ final class ContextualWords {
                 && tokens.type(at + 1) == PartitaLexer.LPAREN
                 && beginsChanges(tokens, at)) {
             resolveChanges(tokens, at);
+        } else if (type == PartitaLexer.IDENTIFIER && resetsOptions(tokens, at)) {
+            tokens.setType(at, PartitaLexer.RESET_OPTIONS);
         } else if (Words.isWord(type)) {
             resolveWord(tokens, at, type);
         }
+    }
+
+    /** An index or a parent may have the name {@code reset}, so the first option decides. */
+    private static boolean resetsOptions(TokenList tokens, int at) {
+        return tokens.type(0) == PartitaLexer.ALTER
+                && tokens.type(at + 1) == PartitaLexer.LPAREN
+                && tokens.get(at).getText().equalsIgnoreCase("RESET")
+                && AlterationBuilder.isStorageOption(tokens.get(at + 2).getText());
     }
 
     private static void resolveWord(TokenList tokens, int at, int type) {

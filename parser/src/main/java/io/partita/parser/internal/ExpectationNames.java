@@ -70,7 +70,12 @@ final class ExpectationNames {
         if (rest.contains(PartitaLexer.SEARCH)) {
             rest.remove(PartitaLexer.CYCLE);
         }
-        List.of(PartitaLexer.ARGUMENT_NAME, PartitaLexer.FIELDS_TO, PartitaLexer.SIMILAR_TO, PartitaLexer.SEARCH)
+        List.of(
+                        PartitaLexer.ARGUMENT_NAME,
+                        PartitaLexer.FIELDS_TO,
+                        PartitaLexer.RESET_OPTIONS,
+                        PartitaLexer.SIMILAR_TO,
+                        PartitaLexer.SEARCH)
                 .forEach(rest::remove);
         boolean operator = rest.contains(PartitaLexer.SLASH);
         if (operator) {

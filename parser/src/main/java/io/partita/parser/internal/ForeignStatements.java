@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * which have nothing to act on here.
  */
 final class ForeignStatements {
-    private static final int WORDS = 12;
+    private static final int WORDS = 64;
     private static final Set<Integer> QUICK =
             Set.of(PartitaLexer.INSERT, PartitaLexer.UPDATE, PartitaLexer.DELETE, PartitaLexer.WITH);
     private static final Pattern ENDING = Pattern.compile("(END|ABORT)( WORK| TRANSACTION)? ");
@@ -81,6 +81,10 @@ final class ForeignStatements {
             String word = source.text(tokens.get(at));
             written.append(tokens.type(at) == PartitaLexer.QUOTED_NAME ? word.replace(' ', '_') : word)
                     .append(' ');
+        }
+        if (end > WORDS) {
+            // Only a pattern with an open end may match a statement that was not read to its end.
+            written.append("… … ");
         }
         Statement setting = first == PartitaLexer.SHOW
                 ? ShownSettings.recognize(source, tokens, written.toString(), end)

@@ -34,14 +34,14 @@ final class TokenList implements TokenStream {
 
     /** @param isSql whether dollar quotes begin a text; in PartiQL they are part of a name */
     static TokenList of(Source source, boolean isSql) {
-        PartitaLexer lexer = new PartitaLexer(new TextStream(source.text()));
-        lexer.removeErrorListeners();
+        TokenCursor cursor = new TokenCursor(source.text(), isSql);
         List<CommonToken> tokens = new ArrayList<>();
         CommonToken token;
         do {
-            token = (CommonToken) lexer.nextToken();
-            if (isSql) {
-                DollarQuotes.read(source.text(), token, lexer);
+            cursor.advance();
+            token = cursor.token();
+            if (cursor.isComment()) {
+                continue;
             }
             if (tokens.size() > MOST_TOKENS) {
                 throw source.failure(
@@ -52,7 +52,7 @@ final class TokenList implements TokenStream {
             token.setTokenIndex(tokens.size());
             tokens.add(token);
         } while (token.getType() != Token.EOF);
-        return new TokenList(lexer, tokens.toArray(CommonToken[]::new));
+        return new TokenList(cursor.source(), tokens.toArray(CommonToken[]::new));
     }
 
     @Override

@@ -53,7 +53,8 @@ final class UnsupportedStatements {
                     "notifications are not supported; CHANGES(table) FOLLOW waits for changes"),
             new Refused(ALTER_TABLE + "(NO )?INHERIT .*", INHERITANCE),
             new Refused(
-                    "ALTER .* (AT|DE)TACH PARTITION .*|CREATE TABLE( IF NOT EXISTS)? \\S+ PARTITION OF .*", PARTITIONS),
+                    "ALTER [^']* (AT|DE)TACH PARTITION .*|CREATE TABLE( IF NOT EXISTS)? \\S+ PARTITION OF .*",
+                    PARTITIONS),
             new Refused(
                     "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS .*",
                     "standard_conforming_strings = off is not supported; write text with backslash escapes as E'..'"),

@@ -1,12 +1,16 @@
 package io.partita.pgwire.query;
 
 import io.partita.jdbc.statement.StatementKind;
+import io.partita.parser.StatementParser;
+import io.partita.parser.SyntaxException;
 import io.partita.pgwire.frame.ErrorResponse;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import java.sql.SQLException;
 import java.util.List;
@@ -45,6 +49,25 @@ final class ClientStatement {
         this.parameters =
                 new StatementParameters(written, declared, session.connection().types());
         this.query = written == null ? null : parameters.typed(written, session);
+    }
+
+    /** Fails for a syntax error. Other refusals wait until the statements before this one have run. */
+    static void checkSyntax(ClientSession session, String text) throws SQLException {
+        try {
+            SessionCommand command = SessionCommands.recognize(text, CommandTag.of(text), session);
+            String planned = command == null ? text : command.query();
+            if (!planned.isEmpty()) {
+                StatementParser.parsePostgresql(planned);
+            }
+        } catch (SyntaxException malformed) {
+            if (!malformed.isUnsupported()) {
+                throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
+            }
+        } catch (SQLException refusal) {
+            if (WireError.SYNTAX.state().equals(refusal.getSQLState())) {
+                throw refusal;
+            }
+        }
     }
 
     String text() {

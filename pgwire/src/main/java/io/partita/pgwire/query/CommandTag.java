@@ -1,5 +1,6 @@
 package io.partita.pgwire.query;
 
+import io.partita.parser.script.ScriptReader;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
 import java.util.Set;
@@ -13,7 +14,7 @@ record CommandTag(String words, boolean hasCount) {
             Set.of("OR", "REPLACE", "UNIQUE", "UNLOGGED", "GLOBAL", "LOCAL", "RECURSIVE");
 
     static CommandTag of(String statement) {
-        QueryText words = new QueryText(statement);
+        ScriptReader words = new ScriptReader(statement);
         String verb = words.nextWord();
         if (verb.equals("WITH")) {
             verb = first(words, AFTER_WITH::contains);
@@ -26,7 +27,7 @@ record CommandTag(String words, boolean hasCount) {
         };
     }
 
-    private static String uncounted(String verb, QueryText words) {
+    private static String uncounted(String verb, ScriptReader words) {
         return switch (verb) {
             case "CREATE", "ALTER", "DROP", "START", "DISCARD" ->
                 verb + " " + first(words, word -> !BEFORE_OBJECT.contains(word));
@@ -40,7 +41,7 @@ record CommandTag(String words, boolean hasCount) {
         };
     }
 
-    private static String first(QueryText words, Predicate<String> isWanted) {
+    private static String first(ScriptReader words, Predicate<String> isWanted) {
         return Stream.generate(words::nextWord).filter(isWanted).findFirst().orElseThrow();
     }
 

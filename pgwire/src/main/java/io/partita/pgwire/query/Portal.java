@@ -149,6 +149,13 @@ final class Portal {
         }
         StatementEffect effect = StatementEffect.of(plan);
         isReading = plan instanceof Plan.Reading;
+        if (!isReading && formats.binary().size() > 1) {
+            // A wrong count must fail before the statement has written.
+            List<ResultField> fields = promised == null ? session.shapes().of(plan) : promised;
+            if (fields != null && StatementKind.of(plan).returnsRows()) {
+                formats.requireFor(fields.size());
+            }
+        }
         Outcome outcome = session.connection().execute(query, parameters, execution);
         if (effect == StatementEffect.DEFINES) {
             session.block().noteDefinition();

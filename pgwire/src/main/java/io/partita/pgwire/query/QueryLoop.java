@@ -4,6 +4,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
+import io.partita.parser.script.NestedComments;
+import io.partita.parser.script.ScriptReader;
+import io.partita.parser.script.ScriptReader.Piece;
 import io.partita.pgwire.frame.ClientMessage;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.ConnectionEnd;
@@ -15,9 +18,9 @@ import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.value.ResultField;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the messages of a session in their order. One thread answers; any thread may cancel, stop or measure it. */
@@ -34,6 +37,7 @@ public final class QueryLoop implements AutoCloseable {
     private static final char FUNCTION_CALL = 'F';
     private static final char TERMINATE = 'X';
     private static final String OF_COPY = "dcf";
+    private static final Piece EMPTY = new Piece("", 0);
 
     private final ClientSession session;
     private final NamedObjects objects;
@@ -117,20 +121,39 @@ public final class QueryLoop implements AutoCloseable {
         source = message.text();
         message.requireEnd();
         objects.closeStatement("");
-        QueryText statements = new QueryText(source);
-        QueryText.Piece next = Objects.requireNonNullElse(statements.nextStatement(), new QueryText.Piece("", 0));
-        while (next != null) {
-            Portal portal = new Portal(session, parse(next, List.of()), List.of(), FormatCodes.TEXT, 0);
-            next = statements.nextStatement();
-            objects.add("", portal);
-            session.block().beforeStatement(next == null);
-            portal.executeAndDescribe();
-            objects.closePortal("");
-            if (next == null) {
-                session.block().finishRequest();
-            }
-            portal.complete();
+        String flat = NestedComments.flatten(source);
+        Iterator<Piece> statements = ScriptReader.statements(flat).iterator();
+        Piece first = statements.hasNext() ? statements.next() : EMPTY;
+        if (statements.hasNext()) {
+            checkSyntax(flat);
         }
+        run(first, !statements.hasNext());
+        while (statements.hasNext()) {
+            Piece next = statements.next();
+            run(next, !statements.hasNext());
+        }
+    }
+
+    /** As in PostgreSQL, a syntax error anywhere in a message keeps all its statements from running. */
+    private void checkSyntax(String script) throws SQLException {
+        for (Iterator<Piece> statements = ScriptReader.statements(script).iterator(); statements.hasNext(); ) {
+            session.activity().requireNotStopped();
+            Piece piece = statements.next();
+            offset = piece.offset();
+            ClientStatement.checkSyntax(session, piece.text());
+        }
+    }
+
+    private void run(Piece piece, boolean isLast) throws SQLException {
+        Portal portal = new Portal(session, parse(piece, List.of()), List.of(), FormatCodes.TEXT, 0);
+        objects.add("", portal);
+        session.block().beforeStatement(isLast);
+        portal.executeAndDescribe();
+        objects.closePortal("");
+        if (isLast) {
+            session.block().finishRequest();
+        }
+        portal.complete();
     }
 
     private void parse(ClientMessage message) throws SQLException {
@@ -144,16 +167,17 @@ public final class QueryLoop implements AutoCloseable {
         if (name.isEmpty()) {
             objects.closeStatement(name);
         }
-        QueryText statements = new QueryText(source);
-        QueryText.Piece only = Objects.requireNonNullElse(statements.nextStatement(), new QueryText.Piece("", 0));
-        if (statements.nextStatement() != null) {
+        Iterator<Piece> statements =
+                ScriptReader.statements(NestedComments.flatten(source)).iterator();
+        Piece only = statements.hasNext() ? statements.next() : EMPTY;
+        if (statements.hasNext()) {
             throw WireError.SYNTAX.of("a prepared statement is one statement; send the others by themselves");
         }
         objects.add(name, parse(only, types));
         out.signal(ServerMessage.PARSE_COMPLETE);
     }
 
-    private ClientStatement parse(QueryText.Piece piece, List<Integer> types) throws SQLException {
+    private ClientStatement parse(Piece piece, List<Integer> types) throws SQLException {
         offset = piece.offset();
         return session.activity().newTask().run(() -> new ClientStatement(session, piece.text(), types));
     }

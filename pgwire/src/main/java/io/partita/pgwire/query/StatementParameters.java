@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.jdbc.statement.BoundParameters;
+import io.partita.parser.script.ScriptReader;
 import io.partita.pgwire.frame.ClientMessage;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
@@ -95,7 +96,7 @@ final class StatementParameters {
         try {
             return casts.isEmpty()
                     ? query
-                    : session.prepare(new QueryText(query.source().text()).replacing(casts));
+                    : session.prepare(ScriptReader.replace(query.source().text(), casts));
         } catch (QueryException noPlaceForCast) {
             return query;
         }

@@ -1,6 +1,7 @@
 package io.partita.pgwire.query;
 
 import io.partita.jdbc.DirectConnection;
+import io.partita.parser.script.ScriptReader;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.planner.model.plan.Plan;
@@ -118,7 +119,7 @@ final class TransactionBlock {
         if (begin.step() == Plan.TransactionStep.BEGIN_READ_ONLY) {
             step = Plan.TransactionStep.SET_READ_ONLY;
         } else if (settings.isReadOnlyByDefault()
-                && Stream.generate(new QueryText(text)::nextWord)
+                && Stream.generate(new ScriptReader(text)::nextWord)
                         .takeWhile(word -> !word.isEmpty())
                         .anyMatch("WRITE"::equals)) {
             // The plan does not tell BEGIN READ WRITE from BEGIN.

@@ -2,6 +2,7 @@ package io.partita.planner.compile;
 
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
+import io.partita.parser.script.NestedComments;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
@@ -18,6 +19,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.RelationPlanner;
@@ -89,6 +91,10 @@ final class Compilation {
     /** @param taken how many rows of a query the caller takes at most, or null for all */
     CompiledStatement compile(Literals literals, ParameterSlots parameters, @Nullable Long taken) {
         Binding binding = new Binding(text, catalog, options, parameters, literals);
+        if (options.precedes(Meaning.NESTED_COMMENTS)
+                && !NestedComments.flatten(text).equals(text)) {
+            binding.warnings().add(Execution.Warning.ofEdition("a comment within a comment needs its own */"));
+        }
         BoundStatement bound = switch (options.dialect()) {
             case SQL, POSTGRESQL -> new StatementBinder(binding, stage -> plan(stage, literals, null)).bind(statement);
             case PARTIQL -> new PartiqlPlanner(binding).bind(statement);

@@ -53,7 +53,6 @@ import io.partita.planner.model.catalog.TableUpkeep;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
-import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.PlanAccesses;
@@ -64,6 +63,7 @@ import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -193,10 +193,10 @@ public final class PlanExecutor {
             return new Outcome.Rows(ShownRows.of(
                     translating(() -> changesOf(checking.table(), execution).check(checking.table()))));
         } else if (plan instanceof Plan.Showing showing) {
-            return new Outcome.Rows(
-                    ShownRows.of(showing, catalog, store, execution.options().dialect()));
+            return new Outcome.Rows(ShownRows.of(
+                    showing, catalog, transactions.store(), execution.options().dialect()));
         } else if (plan instanceof Plan.Describing describing) {
-            return new Outcome.Rows(ShownRows.of(describing, catalog, store));
+            return new Outcome.Rows(ShownRows.of(describing, catalog, transactions.store()));
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT,
@@ -302,9 +302,7 @@ public final class PlanExecutor {
 
     /** Whether the executions of a batch go to the store together. A RETURNING that computes needs the arguments of each. */
     public static boolean isSentTogether(WritePlan write) {
-        Returned returned = write.returned();
-        return WriteExecutor.isSingle(write)
-                && (returned == null || returned.outputs().stream().allMatch(Scalar.Attribute.class::isInstance));
+        return WriteExecutor.isSingle(write) && !write.computesReturned();
     }
 
     private BatchResult executeOne(Plan plan, Arguments arguments, Execution execution) {
@@ -440,9 +438,15 @@ public final class PlanExecutor {
 
     /** Whether a write needs a transaction of its own to be atomic, and the session wants one. */
     private boolean needsTransaction(WritePlan write, Execution execution) {
-        return transaction == null
-                && !WriteExecutor.writesOneItem(write)
-                && execution.options().transactions().areStatementsAtomic(store.capabilities());
+        if (transaction != null) {
+            return false;
+        }
+        TransactionOptions options = execution.options().transactions();
+        return WriteExecutor.writesOneItem(write)
+                ? write.computesReturned()
+                        && store.capabilities().transactions()
+                        && options.atomicStatements() != TransactionOptions.AtomicStatements.FALSE
+                : options.areStatementsAtomic(store.capabilities());
     }
 
     /** @param ending finishes the check of the constraints in a transaction, at once or later */

@@ -128,7 +128,8 @@ public final class Relations {
                 ThrottleOptions.DEFAULT,
                 new WorkLimits(0, 10),
                 true,
-                true);
+                true,
+                1);
     }
 
     /** An execution that may hold so much. */

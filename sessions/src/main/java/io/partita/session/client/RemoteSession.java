@@ -24,6 +24,7 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,10 @@ public final class RemoteSession implements SqlSession {
 
     private final SessionSource source;
     private final LocalSession local;
+
+    /** It is held during waits for the network. A monitor would pin a virtual thread to its carrier before Java 24. */
+    private final ReentrantLock lock = new ReentrantLock();
+
     private @Nullable SessionChannel channel;
     private volatile long nextDial;
     private boolean isClosed;
@@ -57,14 +62,19 @@ public final class RemoteSession implements SqlSession {
         return channel(CallLimit.current()) != null;
     }
 
-    private synchronized @Nullable SessionChannel channel(CallLimit limit) {
-        if (isClosed) {
-            throw new QueryException(QueryErrorCode.SESSION_CLOSED, "the connection is closed");
-        } else if ((channel == null || !channel.isOpen()) && !isRefused()) {
-            channel = dial(limit);
-            nextDial = source.nanoTime().getAsLong() + (channel == null ? REFUSAL_NANOS : 0);
+    private @Nullable SessionChannel channel(CallLimit limit) {
+        lock.lock();
+        try {
+            if (isClosed) {
+                throw new QueryException(QueryErrorCode.SESSION_CLOSED, "the connection is closed");
+            } else if ((channel == null || !channel.isOpen()) && !isRefused()) {
+                channel = dial(limit);
+                nextDial = source.nanoTime().getAsLong() + (channel == null ? REFUSAL_NANOS : 0);
+            }
+            return channel;
+        } finally {
+            lock.unlock();
         }
-        return channel;
     }
 
     private @Nullable SessionChannel dial(CallLimit limit) {
@@ -222,10 +232,15 @@ public final class RemoteSession implements SqlSession {
     }
 
     @Override
-    public synchronized void close() {
-        isClosed = true;
-        if (channel != null) {
-            channel.close("the connection was closed");
+    public void close() {
+        lock.lock();
+        try {
+            isClosed = true;
+            if (channel != null) {
+                channel.close("the connection was closed");
+            }
+        } finally {
+            lock.unlock();
         }
     }
 }

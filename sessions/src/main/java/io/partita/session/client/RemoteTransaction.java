@@ -18,6 +18,7 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,13 +28,17 @@ import org.jspecify.annotations.Nullable;
 final class RemoteTransaction implements SessionTransaction {
     private final RemoteSession session;
     private final LocalTransaction local;
+
+    /** It is held during waits for the network. A monitor would pin a virtual thread to its carrier before Java 24. */
+    private final ReentrantLock lock = new ReentrantLock();
+
     private volatile SessionRequest.Mode mode;
     private volatile @Nullable SessionChannel channel;
     private volatile boolean isLocal;
     private volatile boolean hasBegun;
     private volatile @Nullable Execution running;
 
-    /** Guarded by this, which a request holds until its reply. */
+    /** Guarded by the lock, which a request holds until its reply. */
     private boolean hasEnded;
 
     RemoteTransaction(RemoteSession session, LocalTransaction local, Isolation isolation) {
@@ -60,37 +65,47 @@ final class RemoteTransaction implements SessionTransaction {
         });
     }
 
-    private synchronized @Nullable RemoteExecution run(SessionRequest request, Execution execution) {
-        hasBegun = true;
-        running = execution;
+    private @Nullable RemoteExecution run(SessionRequest request, Execution execution) {
+        lock.lock();
         try {
-            RemoteSession.Answered answered = ask(request, execution);
-            return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+            hasBegun = true;
+            running = execution;
+            try {
+                RemoteSession.Answered answered = ask(request, execution);
+                return answered == null ? null : new RemoteExecution(answered.channel(), execution, answered.reply());
+            } finally {
+                running = null;
+            }
         } finally {
-            running = null;
+            lock.unlock();
         }
     }
 
     /** Null if the transaction runs in this process. */
-    private synchronized RemoteSession.@Nullable Answered ask(SessionRequest request, CallLimit limit) {
-        SessionChannel bound = channel;
-        if (hasEnded) {
-            throw new QueryException(
-                    QueryErrorCode.CANCELLED, "another thread has ended the transaction of the statement");
-        } else if (bound != null && bound.held() != Reply.Held.NOTHING) {
-            try {
-                return new RemoteSession.Answered(bound, bound.exchange(request, limit));
-            } catch (SessionLost lost) {
-                throw lost.ofTransaction();
+    private RemoteSession.@Nullable Answered ask(SessionRequest request, CallLimit limit) {
+        lock.lock();
+        try {
+            SessionChannel bound = channel;
+            if (hasEnded) {
+                throw new QueryException(
+                        QueryErrorCode.CANCELLED, "another thread has ended the transaction of the statement");
+            } else if (bound != null && bound.held() != Reply.Held.NOTHING) {
+                try {
+                    return new RemoteSession.Answered(bound, bound.exchange(request, limit));
+                } catch (SessionLost lost) {
+                    throw lost.ofTransaction();
+                }
             }
+            RemoteSession.Answered answered = isLocal ? null : session.atAnyNode(request, limit, true);
+            isLocal = answered == null;
+            if (isLocal && bound != null) {
+                bound.release(new SessionRequest.Discard());
+            }
+            channel = answered == null ? null : answered.channel();
+            return answered;
+        } finally {
+            lock.unlock();
         }
-        RemoteSession.Answered answered = isLocal ? null : session.atAnyNode(request, limit, true);
-        isLocal = answered == null;
-        if (isLocal && bound != null) {
-            bound.release(new SessionRequest.Discard());
-        }
-        channel = answered == null ? null : answered.channel();
-        return answered;
     }
 
     private void perform(SessionRequest request, Runnable locally) {
@@ -136,12 +151,17 @@ final class RemoteTransaction implements SessionTransaction {
     }
 
     @Override
-    public synchronized @Nullable SessionCommit end(String token) {
-        hasEnded = true;
-        SessionChannel bound = channel;
-        return bound == null
-                ? local.end(token)
-                : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)));
+    public @Nullable SessionCommit end(String token) {
+        lock.lock();
+        try {
+            hasEnded = true;
+            SessionChannel bound = channel;
+            return bound == null
+                    ? local.end(token)
+                    : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Stops another thread's statement first, which may be waiting for a lock. */
@@ -151,13 +171,16 @@ final class RemoteTransaction implements SessionTransaction {
         if (statement != null) {
             statement.cancel();
         }
-        synchronized (this) {
+        lock.lock();
+        try {
             hasEnded = true;
             local.discard();
             SessionChannel bound = channel;
             if (bound != null) {
                 bound.release(new SessionRequest.Discard());
             }
+        } finally {
+            lock.unlock();
         }
     }
 }

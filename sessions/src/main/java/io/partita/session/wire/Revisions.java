@@ -110,7 +110,8 @@ final class Revisions {
             .with(Execution.Warning.class, "sqlState message")
             .with(Reply.Standing.class, "held openResults isEmpty")
             .with(Reply.Held.class, "NOTHING STATE WORK")
-            .with(Execution.Progress.class, "task rows total");
+            .with(Execution.Progress.class, "task rows total")
+            .adding(3, SessionOptions.class, "edition", 1);
 
     private Revisions() {}
 }

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The database of a workbench, with the import and the export of the shell. */
-record AddressedDatabase(DatabaseAddress address, String dialect) implements WorkbenchDatabase {
+record AddressedDatabase(DatabaseAddress address, String dialect, boolean nestsComments) implements WorkbenchDatabase {
 
     private static final int MOST_FAILURES = 100;
     private static final int PREVIEW_RECORDS = 1_000;

@@ -70,7 +70,9 @@ final class WorkbenchCommand implements Callable<Integer> {
         try (Connection held = database.open(address);
                 Workbench workbench = Workbench.open(
                         new AddressedDatabase(
-                                address, held.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.DIALECT)),
+                                address,
+                                held.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.DIALECT),
+                                held.unwrap(PartitaConnection.class).nestsComments()),
                         port,
                         new SecureRandom())) {
             PrintWriter output = specification.commandLine().getOut();

@@ -49,7 +49,12 @@ final class PageRoutes {
             Map<String, String> query = query(exchange);
             String task = query.getOrDefault("task", "");
             switch (route) {
-                case "about" -> reply.json(Map.of("url", database.url().replaceFirst("(?s)[?;].*", "")));
+                case "about" ->
+                    reply.json(Map.of(
+                            "url",
+                            database.url().replaceFirst("(?s)[?;].*", ""),
+                            "nestsComments",
+                            database.nestsComments()));
                 case "rights" -> reply.json(rights(query.get("table")));
                 case "metadata" -> reply.json(metadata(query));
                 case "session" ->

@@ -16,6 +16,8 @@ public interface WorkbenchDatabase {
     /** That of its connections. */
     String dialect();
 
+    boolean nestsComments();
+
     Connection connect() throws SQLException;
 
     /** The rights of the database's user on a table, by its stored name, or with null on any table. */

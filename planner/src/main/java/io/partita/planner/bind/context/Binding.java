@@ -102,7 +102,15 @@ public record Binding(
 
     /** Whether the dialect of this text has a meaning. */
     public boolean has(Meaning meaning) {
-        return options.dialect().has(meaning);
+        return options.has(meaning);
+    }
+
+    /** Returns whether the statement has a meaning on which its result depends, and warns if only the next edition has it. */
+    public boolean hasOrWarns(Meaning meaning, String difference) {
+        if (options.precedes(meaning)) {
+            warnings.add(Warning.ofEdition(difference));
+        }
+        return has(meaning);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */

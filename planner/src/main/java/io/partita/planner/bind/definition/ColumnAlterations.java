@@ -52,7 +52,7 @@ final class ColumnAlterations {
     private final ConstraintAlterations constraints;
     private final IndexAlterations indexes;
 
-    /** The columns that the statement has dropped, by name. */
+    /** The columns that the statement has dropped and declares again with their values, by name. */
     private final Map<String, Slot> dropped = new HashMap<>();
 
     ColumnAlterations(TableDraft draft, ConstraintAlterations constraints, IndexAlterations indexes) {
@@ -63,7 +63,7 @@ final class ColumnAlterations {
         this.indexes = indexes;
     }
 
-    /** Declares a column without its key and its constraints. One that the statement has dropped keeps its values. */
+    /** Declares a column without its key and its constraints. */
     Slot declare(ColumnDeclaration column) {
         checkFree(column.name());
         Slot former = dropped.remove(column.name().text());
@@ -161,7 +161,12 @@ final class ColumnAlterations {
             return;
         }
         Slot slot = draft.existing(drop.column(), "; an attribute of the items goes with UPDATE .. REMOVE");
-        if ((!draft.isSqlTable() || isDeclaredAgain)
+        boolean keepsValues = isDeclaredAgain
+                && !(draft.isSqlTable()
+                        && draft.binding.hasOrWarns(
+                                Meaning.READDED_COLUMNS_ARE_NEW,
+                                "a column that is dropped and added forgets its values"));
+        if ((!draft.isSqlTable() || keepsValues)
                 && (keyAttribute(slot.name()).isPresent() || draft.key.contains(slot.name()))) {
             throw Refusal.invalid(
                     "column " + slot.name() + " is in a key of the table or of one of its indexes",
@@ -171,7 +176,7 @@ final class ColumnAlterations {
                     "a table needs a column; DROP TABLE drops this one",
                     drop.column().position());
         }
-        if (!isDeclaredAgain) {
+        if (!keepsValues) {
             checkUnused(slot, drop.column());
             if (!drop.cascades()) {
                 generated.requireUnread(slot, drop.position());
@@ -191,7 +196,9 @@ final class ColumnAlterations {
         dropIdentity(slot);
         draft.stamped.remove(slot.name());
         draft.columns.remove(slot);
-        dropped.put(slot.name(), slot);
+        if (keepsValues) {
+            dropped.put(slot.name(), slot);
+        }
     }
 
     /** Drops a column with all that depends on it, unless it is gone already. */

@@ -19,10 +19,12 @@ import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.UserType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +61,9 @@ final class CopyDeclaration {
                 .toList();
         SqlTable source = source();
         List<Integer> key = source == null ? List.of() : key(source, columns);
+        if (!key.isEmpty() && binding.hasOrWarns(Meaning.COPIES_WITHOUT_KEYS, "CREATE TABLE … AS copies no key")) {
+            key = List.of();
+        }
         boolean isDocument = !key.isEmpty() && !source.isSqlTable();
         List<ColumnDeclaration> declared = new ArrayList<>();
         for (int place = 0; place < columns.size(); place++) {
@@ -158,7 +163,17 @@ final class CopyDeclaration {
         if (copied.isEmpty() && element != null && column.type() == SqlType.LIST) {
             return ResolvedType.declared(element.sqlName(), position).array();
         }
-        SqlType computed = column.certainType() == SqlType.INTERVAL ? SqlType.STRING : column.certainType();
-        return ResolvedType.declared(copied.map(Column::declaredType).orElse(computed.sqlName()), position);
+        return ResolvedType.declared(copied.map(Column::declaredType).orElseGet(() -> computed(column)), position);
+    }
+
+    private String computed(ColumnDescription column) {
+        if (!binding.has(Meaning.TYPED_NUMBERS)) {
+            return column.certainType().sqlName();
+        } else if (column.form().equals(ValueForm.REAL)) {
+            return "REAL";
+        }
+        return column.form().equals(ValueForm.SMALLINT)
+                ? "SMALLINT"
+                : column.inItsForm().certainType().sqlName();
     }
 }

@@ -283,7 +283,9 @@ final class DraftResult {
             if (slot.computed != null) {
                 computed.put(slot.name(), slot.computed);
             } else if (slot.origin == null
-                    && draft.columns.stream().anyMatch(other -> slot.name().equals(other.origin))) {
+                    && ((draft.isSqlTable() && draft.before.column(slot.name()).isPresent())
+                            || draft.columns.stream()
+                                    .anyMatch(other -> slot.name().equals(other.origin)))) {
                 computed.put(slot.name(), Objects.requireNonNullElse(slot.filled, new Scalar.Missing()));
             }
         }

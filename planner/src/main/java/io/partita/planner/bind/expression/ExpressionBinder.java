@@ -378,6 +378,8 @@ public final class ExpressionBinder {
         Scalar temporal = temporal(arithmetic, left, right);
         if (temporal != null) {
             return dialect().interval(temporal);
+        } else if (function == ScalarFunctions.MINUS && deletesFromAttribute(left, arithmetic.right(), right)) {
+            return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
         }
         strict().requireFit(arithmetic.left(), right);
         strict().requireFit(arithmetic.right(), left);
@@ -396,6 +398,19 @@ public final class ExpressionBinder {
                         ? TextReadings.number(text.value()) == null
                         : types.of(key) == SqlType.LIST
                                 || (types.of(key) == SqlType.STRING && types.of(document) == SqlType.JSON));
+    }
+
+    /** The catalog of the dialect {@code postgresql} calls maps, lists and sets JSON, whether or not they are declared. */
+    private boolean deletesFromAttribute(Scalar document, Expression written, Scalar key) {
+        boolean mayBeDocument = switch (types.of(document)) {
+            case ANY, MAP, STRING_SET, NUMBER_SET, BINARY_SET -> !document.isConstant();
+            default -> false;
+        };
+        return mayBeDocument
+                && binding.has(Meaning.JSON_VALUES)
+                && (written instanceof StringLiteral text
+                        ? TextReadings.number(text.value()) == null
+                        : types.of(key) == SqlType.LIST);
     }
 
     /** Binds arithmetic on dates, times and intervals. Returns null for arithmetic on numbers. */

@@ -125,6 +125,8 @@ public final class FunctionBinder {
         if (kind == null && random == null) {
             return null;
         }
+        binding.stages().noteVolatileCall();
+
         int count = call.arguments().size();
         if ((kind == null ? count > 0 : count < kind.fewest || count > kind.most)
                 || call.star()

@@ -16,6 +16,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
@@ -62,11 +63,18 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
         int names = (int) steps.stream()
                 .takeWhile(step -> !isOperator(step) || !Arrows.isWritten(step, path))
                 .count();
-        if (names == steps.size() || names > 1) {
+        boolean mayEnterSet = steps.stream().skip(names).anyMatch(StepBinder::isArrowToPlace);
+        if (names == steps.size() || (names > 1 && !mayEnterSet)) {
             return null;
         }
         Scalar base = expressions.bind(new PathExpression(path.root(), steps.subList(0, names), path.position()));
-        return isJson(base) || expressions.isSqlArray(base) ? steps(base, steps.subList(names, steps.size())) : null;
+        return mayEnterSet || isJson(base) || expressions.isSqlArray(base)
+                ? steps(base, steps.subList(names, steps.size()))
+                : null;
+    }
+
+    private static boolean isArrowToPlace(PathStep step) {
+        return step instanceof IndexStep && Arrows.isArrow(step);
     }
 
     private static boolean isOperator(PathStep step) {
@@ -91,6 +99,8 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                     && isArray(value)
                     && (step instanceof IndexStep || expressions.documents().elementType(value) != SqlType.ANY)) {
                 value = element(value, key);
+            } else if (isArrowToPlace(step) && expressions.types().of(value) != SqlType.LIST) {
+                value = PathSteps.stepInto(JsonCoercion.SHOWN.of(value), List.of(step));
             } else {
                 value = scope == null ? PathSteps.stepInto(value, List.of(step)) : scope.stepInto(value, List.of(step));
             }

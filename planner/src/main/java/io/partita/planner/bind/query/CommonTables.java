@@ -4,9 +4,13 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.CommonTable;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.bound.CommonIdentity;
+import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.Stages;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Objects;
@@ -60,11 +64,13 @@ final class CommonTables {
             VisibleTable before = all;
             CommonIdentity identity =
                     new CommonIdentity(table.name().text(), table.materialized().orElse(null));
-            all = adding(
-                    before,
-                    table.name(),
-                    (written, isInSubquery) -> use(
-                            identity, query.recursive() ? recursive(table, identity, before) : plain(table, before)));
+            all = adding(before, table.name(), (written, isInSubquery) -> {
+                Stages stages = relations.binding().stages();
+                int calls = stages.volatileCalls();
+                BoundRelation.Query rows =
+                        use(identity, query.recursive() ? recursive(table, identity, before) : plain(table, before));
+                return stages.volatileCalls() > calls && stages.isShared(table) ? staged(table, rows) : rows;
+            });
         }
         return seeing(all, binder);
     }
@@ -100,6 +106,22 @@ final class CommonTables {
                 .toList();
         return new BoundRelation.Query(
                 new BoundRelation.CommonUse(identity, labels, query.relation()), query.columns(), query.star());
+    }
+
+    /** Reads a table from a stage, so that all parts of the statement see the same random values. */
+    private BoundRelation.Query staged(CommonTable table, BoundRelation.Query query) {
+        int width = query.relation().width();
+        List<ColumnDescription> columns = Stream.concat(query.columns().stream(), Stream.of(OpenStar.COLUMN))
+                .limit(width)
+                .toList();
+        RowNode.StageRows rows = relations
+                .binding()
+                .stages()
+                .rowsOfShared(
+                        table,
+                        new BoundStatement.Related(new BoundRelation.Query(query.relation(), columns), null, false));
+        return new BoundRelation.Query(
+                new BoundRelation.Planned(rows, width, RelationBinder.STAGE_ROWS), query.columns(), query.star());
     }
 
     private static List<String> labels(BoundRelation.Query query) {

@@ -25,6 +25,7 @@ import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.WindowCall;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -172,6 +173,14 @@ final class GroupBinder {
                 ? List.of(OrderBinder.term(
                         call.withinGroup().get(0), expressions.comparison().ordered(operands.get(0))))
                 : order(call.withinGroup());
+        if (order.isEmpty()
+                && call.distinct()
+                && (function == AggregateFunction.ARRAY_AGG || function == AggregateFunction.LISTAGG)
+                && expressions.binding().has(Meaning.DOCUMENT_FUNCTIONS)) {
+            // PostgreSQL finds distinct values by sorting, and programs rely on that order.
+            order = List.of(
+                    new SortTerm(sortKey(expressions.bind(call.arguments().get(0))), true, false));
+        }
         AggregateCall bound = new AggregateCall(
                 variant(function, operands),
                 operands,
@@ -306,13 +315,13 @@ final class GroupBinder {
     List<SortTerm> order(List<SortItem> items) {
         List<SortTerm> terms = new ArrayList<>();
         for (SortItem item : items) {
-            terms.add(OrderBinder.term(
-                    item,
-                    expressions
-                            .comparison()
-                            .ordered(expressions.orderedDocuments().key(expressions.bind(item.expression())))));
+            terms.add(OrderBinder.term(item, sortKey(expressions.bind(item.expression()))));
         }
         return terms;
+    }
+
+    private Scalar sortKey(Scalar value) {
+        return expressions.comparison().ordered(expressions.orderedDocuments().key(value));
     }
 
     SqlType type(AggregateFunction function, List<Scalar> operands) {

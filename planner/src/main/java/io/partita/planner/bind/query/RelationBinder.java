@@ -33,7 +33,7 @@ public final class RelationBinder {
     private static final int QUERY_PARTS = 32;
 
     /** A guess of how many rows a stage returns. It is low, so that joins look up their partners. */
-    private static final double STAGE_ROWS = 10;
+    static final double STAGE_ROWS = 10;
 
     private final Binding binding;
     private final CommonTables commonTables = new CommonTables(this);

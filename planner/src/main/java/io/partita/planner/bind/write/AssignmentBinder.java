@@ -190,10 +190,14 @@ final class AssignmentBinder {
         if (table.column(path.attribute()).filter(Column::isDocument).isPresent()) {
             binding.parameters().keepText(written);
         }
+        SqlType type = expressions.types().of(value);
+        boolean standsForStored = type == SqlType.JSON
+                && !(table.isSqlTable() && table.column(path.attribute()).isPresent())
+                && (binding.has(Meaning.JSON_VALUES) || !(written instanceof Expression.Cast));
         StoredForm form = new StoredForm(
                 path.toString(),
                 shown,
-                AssignedValueBinder.origin(written, expressions.types().of(value)));
+                standsForStored ? StoredForm.Origin.JSON : AssignedValueBinder.origin(written, type));
         return new WritePlan.SetTo(
                 path,
                 new AssignedValueBinder(binder, path, column)

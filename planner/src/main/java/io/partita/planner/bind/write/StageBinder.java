@@ -27,6 +27,9 @@ public record StageBinder(Binding binding, Function<BoundStatement, Plan> planne
                 : statement instanceof Statement.QueryStatement query
                         ? query.query().with()
                         : List.of();
+        if (with.stream().anyMatch(table -> table.query().body() instanceof Query.Effect)) {
+            binding.stages().share(with);
+        }
         for (int place = 0; place < with.size(); place++) {
             Query.CommonTable table = with.get(place);
             if (table.query().body() instanceof Query.Effect effect && effect.writes()) {

@@ -68,6 +68,7 @@ public final class WriteBinding {
                 || rows.rows().stream().noneMatch(WriteBinding::hasSubquery)) {
             return new InsertBinder(binding, insert).bind();
         }
+        binding.stages().share(with);
         return new BoundStatement.InSteps(rows.rows().stream()
                 .map(row -> insert(
                         insert,
@@ -171,6 +172,9 @@ public final class WriteBinding {
 
     /** Each clause writes the rows for which it is the first one of its kind whose condition is true. */
     private BoundStatement merge(Statement.Merge merge) {
+        if (merge.clauses().size() > 1) {
+            binding.stages().share(with);
+        }
         List<BoundStatement> steps = new ArrayList<>();
         for (boolean matched : List.of(true, false)) {
             List<Expression> conditions = new ArrayList<>(List.of(matched ? merge.on() : withoutMatch(merge)));

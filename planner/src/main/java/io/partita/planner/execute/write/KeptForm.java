@@ -66,7 +66,9 @@ final class KeptForm {
     }
 
     private List<Condition> otherForms(AttributeValue value, @Nullable AttributeValue assigned) {
-        if (value instanceof StringValue text && (column.stored() == null || isDeclaredDocument())) {
+        if (isJsonDocument(value)) {
+            return StoredForm.isShownAs(value.type(), path);
+        } else if (value instanceof StringValue text && (column.stored() == null || isDeclaredDocument())) {
             return form.convertsIf(text, path);
         } else if (assigned instanceof StringValue time && isDeclaredTime(time)) {
             return TimeForm.differsIf(time, path);
@@ -80,7 +82,10 @@ final class KeptForm {
     @Nullable
     AttributeValue following(AttributeValue value, Item item) {
         AttributeValue before = path.in(item);
-        if (isTimeForNumber(value) && before instanceof NumberValue) {
+        if (isJsonDocument(value) && before != null) {
+            AttributeValue kept = JsonColumnValue.replacing(value, before);
+            return kept == null && !column.isRequired() ? null : column.assign(kept == null ? value : kept, arguments);
+        } else if (isTimeForNumber(value) && before instanceof NumberValue) {
             return column.assign(TimeForm.like((StringValue) value, before, form.name(), arguments), arguments);
         } else if (value instanceof StringValue text && column.stored() == null) {
             return form.replacing(text, before, arguments);
@@ -110,6 +115,11 @@ final class KeptForm {
                 && form.origin() == StoredForm.Origin.TIME
                 && value instanceof StringValue time
                 && TimeForm.isTime(time);
+    }
+
+    private boolean isJsonDocument(AttributeValue value) {
+        return form.origin() == StoredForm.Origin.JSON
+                && (value.type() == AttributeType.M || value.type() == AttributeType.L);
     }
 
     private boolean isDeclaredDocument() {

@@ -65,7 +65,7 @@ public final class WriteExecutor {
         return write instanceof WritePlan.Update || write instanceof WritePlan.Delete;
     }
 
-    /** Whether the write changes at most one item, and so is atomic by itself. */
+    /** Whether the write changes at most one item. */
     public static boolean writesOneItem(WritePlan write) {
         WritePlan.Search search = write instanceof WritePlan.UpdateEach update
                 ? update.search()

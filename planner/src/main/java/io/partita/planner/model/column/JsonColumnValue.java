@@ -9,10 +9,14 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +68,15 @@ public final class JsonColumnValue {
         }
     }
 
+    /** JSON with the types of the value that it replaces. Null stands for a set that has become empty, which cannot be stored. */
+    public static @Nullable AttributeValue replacing(AttributeValue json, AttributeValue stored) {
+        return isSet(stored)
+                        && json instanceof ListValue list
+                        && list.elements().isEmpty()
+                ? null
+                : like(json, stored);
+    }
+
     private static AttributeValue like(AttributeValue parsed, @Nullable AttributeValue stored) {
         if (parsed instanceof MapValue map && stored instanceof MapValue before) {
             Map<String, AttributeValue> entries = new LinkedHashMap<>();
@@ -72,17 +85,28 @@ public final class JsonColumnValue {
                             entries.put(name, like(value, before.entries().get(name))));
             return AttributeValue.of(entries);
         } else if (parsed instanceof ListValue list && stored instanceof ListValue before) {
-            List<AttributeValue> elements = new ArrayList<>(list.elements().size());
-            for (AttributeValue element : list.elements()) {
-                int index = elements.size();
-                boolean isThere = index < before.elements().size();
-                elements.add(like(element, isThere ? before.elements().get(index) : null));
-            }
-            return AttributeValue.of(elements);
+            return elementsLike(list.elements(), before.elements());
         } else if (parsed instanceof ListValue list && stored != null && isSet(stored)) {
             return set(list, stored.type());
         }
         return stored instanceof BinaryValue ? decoded(parsed) : parsed;
+    }
+
+    /** An element that has only moved keeps its own types. A changed one takes those of the element at its place. */
+    private static AttributeValue elementsLike(List<AttributeValue> parsed, List<AttributeValue> stored) {
+        Map<String, Deque<AttributeValue>> byText = new HashMap<>();
+        stored.forEach(element -> byText.computeIfAbsent(Jsonb.text(element), text -> new ArrayDeque<>())
+                .add(element));
+        List<AttributeValue> elements = new ArrayList<>(parsed.size());
+        for (AttributeValue element : parsed) {
+            int place = elements.size();
+            Deque<AttributeValue> same = byText.get(Jsonb.text(element));
+            elements.add(
+                    same != null && !same.isEmpty()
+                            ? same.remove()
+                            : like(element, place < stored.size() ? stored.get(place) : null));
+        }
+        return AttributeValue.of(elements);
     }
 
     private static boolean isSet(AttributeValue value) {
@@ -95,11 +119,10 @@ public final class JsonColumnValue {
     /** The list itself if it is no such set. */
     private static AttributeValue set(ListValue list, AttributeType type) {
         try {
-            AttributeValue elements = type == AttributeType.BS
-                    ? AttributeValue.of(list.elements().stream()
-                            .map(JsonColumnValue::decoded)
-                            .toList())
-                    : list;
+            AttributeValue elements = AttributeValue.of(list.elements().stream()
+                    .map(element -> type == AttributeType.BS ? decoded(element) : element)
+                    .distinct()
+                    .toList());
             return Conversions.convert(elements, SqlType.of(type), Arguments.NONE);
         } catch (QueryException noSet) {
             return list;

@@ -49,6 +49,8 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         TIME,
         /** An attribute or a function of text. It stays text, unless it is JSON that replaces a document. */
         TEXT,
+        /** JSON for an item of an application. Its arrays and strings stand for the sets and binaries that they replace. */
+        JSON,
         /** A cast, which stays as it is. */
         CAST
     }
@@ -71,16 +73,15 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
 
     /** Whether text would change the type of the column without being meant to. */
     public boolean showsOtherThanText() {
-        return origin != Origin.CAST && shown.stored() != null && shown.stored() != AttributeType.S;
+        return !keepsText() && shown.stored() != null && shown.stored() != AttributeType.S;
     }
 
     /** The conditions under which the stored value would make {@link #replacing} return something else than the text. */
     public List<Condition> convertsIf(StringValue text, Path path) {
         List<Condition> conditions = new ArrayList<>();
-        AttributeType document = origin == Origin.CAST ? null : JsonColumnValue.outermost(text.value());
+        AttributeType document = keepsText() ? null : JsonColumnValue.outermost(text.value());
         if (document != null) {
-            (document == AttributeType.M ? List.of(document) : ARRAYS)
-                    .forEach(type -> conditions.add(new HasType(path, type)));
+            conditions.addAll(isShownAs(document, path));
         } else if (isTime(text)) {
             conditions.addAll(TimeForm.differsIf(text, path));
         } else {
@@ -93,6 +94,12 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         return conditions;
     }
 
+    /** The conditions under which JSON shows the stored value as a map, or as a list. */
+    public static List<Condition> isShownAs(AttributeType document, Path path) {
+        return (document == AttributeType.M ? List.of(document) : ARRAYS)
+                .stream().<Condition>map(type -> new HasType(path, type)).toList();
+    }
+
     /**
      * The value to store for text in an undeclared attribute.
      *
@@ -103,7 +110,7 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
     public @Nullable AttributeValue replacing(StringValue text, @Nullable AttributeValue before, Arguments arguments) {
         AttributeValue known = before == null || before.type() == AttributeType.NULL ? null : before;
         AttributeType type = known == null ? shown.stored() : known.type();
-        if (type == null || origin == Origin.CAST) {
+        if (type == null || keepsText()) {
             return text;
         } else if ((type == AttributeType.M || ARRAYS.contains(type)) && resemblesJson(text.value())) {
             return document(text, type, known, arguments);
@@ -142,6 +149,10 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         }
     }
 
+    private boolean keepsText() {
+        return origin == Origin.CAST || origin == Origin.JSON;
+    }
+
     private boolean isTime(StringValue text) {
         return (origin == Origin.TIME || origin == Origin.UNTYPED) && TimeForm.isTime(text);
     }
@@ -160,10 +171,12 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
                         ? null
                         : TextReadings.number(spelt);
             case BOOL -> TextReadings.bool(spelt);
-            case B ->
-                spelt.length() % 2 == 0 && spelt.chars().allMatch(HexFormat::isHexDigit)
-                        ? AttributeValue.of(HexFormat.of().parseHex(spelt))
+            case B -> {
+                String digits = spelt.startsWith("\\x") ? spelt.substring(2) : spelt;
+                yield digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit)
+                        ? AttributeValue.of(HexFormat.of().parseHex(digits))
                         : null;
+            }
             default -> null;
         };
     }

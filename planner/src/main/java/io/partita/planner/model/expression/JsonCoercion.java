@@ -20,7 +20,9 @@ public enum JsonCoercion implements ScalarFunction {
     /** Makes NULL of JSON's null, as maps and lists hold it. */
     MEMBER,
     /** Gives a string its quotes, so that a conversion of text to JSON returns that string. */
-    TEXT;
+    TEXT,
+    /** Makes a set the array that shows it. */
+    SHOWN;
 
     public Scalar of(Scalar operand) {
         return new Scalar.Call(this, List.of(operand));
@@ -30,6 +32,8 @@ public enum JsonCoercion implements ScalarFunction {
     public AttributeValue apply(AttributeValue value) {
         if (this == MEMBER) {
             return Jsonb.member(value);
+        } else if (this == SHOWN) {
+            return Jsonb.shown(value);
         }
         if (!(value instanceof StringValue text)) {
             return value;
@@ -50,7 +54,7 @@ public enum JsonCoercion implements ScalarFunction {
 
     @Override
     public SqlType resultType() {
-        return this == TEXT ? SqlType.ANY : SqlType.JSON;
+        return this == TEXT || this == SHOWN ? SqlType.ANY : SqlType.JSON;
     }
 
     @Override

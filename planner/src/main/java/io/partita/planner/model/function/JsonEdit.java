@@ -49,13 +49,13 @@ record JsonEdit(Kind kind, List<AttributeValue> path, AttributeValue value) {
 
     static AttributeValue delete(Inputs in) {
         if (in.value(1) instanceof NumberValue) {
-            if (!(in.value(0) instanceof ListValue)) {
+            if (!(Jsonb.shown(in.value(0)) instanceof ListValue)) {
                 throw JsonMembers.unfit("array", in.value(0));
             }
             return deletePath(in);
         }
         Predicate<AttributeValue> isDeleted = JsonMembers.keyTest(in.value(1));
-        if (in.value(0) instanceof ListValue array) {
+        if (Jsonb.shown(in.value(0)) instanceof ListValue array) {
             return AttributeValue.of(
                     array.elements().stream().filter(isDeleted.negate()).toList());
         }
@@ -77,7 +77,7 @@ record JsonEdit(Kind kind, List<AttributeValue> path, AttributeValue value) {
     private AttributeValue edited(AttributeValue member, int step) {
         return member instanceof MapValue object
                 ? inObject(object, step)
-                : member instanceof ListValue array ? inArray(array, step) : member;
+                : Jsonb.shown(member) instanceof ListValue array ? inArray(array, step) : member;
     }
 
     private AttributeValue inObject(MapValue object, int step) {

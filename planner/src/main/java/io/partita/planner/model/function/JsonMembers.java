@@ -25,7 +25,8 @@ final class JsonMembers {
     /** As in PostgreSQL, a scalar is its own only element. */
     static @Nullable AttributeValue at(AttributeValue document, AttributeValue key) {
         if (key instanceof NumberValue && !(document instanceof MapValue)) {
-            return element(document instanceof ListValue array ? array.elements() : List.of(document), key);
+            return element(
+                    Jsonb.shown(document) instanceof ListValue array ? array.elements() : List.of(document), key);
         }
         return (document instanceof MapValue object && key instanceof StringValue name)
                 ? object.entries().get(name.value())
@@ -36,7 +37,9 @@ final class JsonMembers {
     static @Nullable AttributeValue below(AttributeValue document, List<AttributeValue> path) {
         AttributeValue value = document;
         for (int i = 0; i < path.size() && value != null; i++) {
-            value = value instanceof ListValue array ? element(array.elements(), path.get(i)) : at(value, path.get(i));
+            value = Jsonb.shown(value) instanceof ListValue array
+                    ? element(array.elements(), path.get(i))
+                    : at(value, path.get(i));
         }
         return value;
     }
@@ -61,19 +64,23 @@ final class JsonMembers {
         if (!Truth.isKnown(member) || member.equals(Jsonb.NULL)) {
             return AttributeValue.nullValue();
         }
-        return member instanceof StringValue ? member : CodePoints.of(Jsonb.text(member));
+        return Jsonb.shown(member) instanceof StringValue text ? text : CodePoints.of(Jsonb.text(member));
     }
 
     /** Only the outermost array contains a bare scalar. */
     static AttributeValue contains(AttributeValue document, AttributeValue part, Inputs in) {
-        return AttributeValue.of(
-                (document instanceof ListValue array && isScalar(part))
-                        ? array.elements().contains(Jsonb.member(part))
-                        : covers(document, part, in));
+        return AttributeValue.of(covers(
+                document,
+                kind(document).equals("array") && isScalar(part)
+                        ? AttributeValue.of(List.of(Jsonb.member(part)))
+                        : part,
+                in));
     }
 
-    private static boolean covers(@Nullable AttributeValue value, AttributeValue part, Inputs in) {
+    private static boolean covers(@Nullable AttributeValue stored, AttributeValue storedPart, Inputs in) {
         in.spend(1);
+        AttributeValue value = stored == null ? null : Jsonb.shown(stored);
+        AttributeValue part = Jsonb.shown(storedPart);
         if (value instanceof MapValue object && part instanceof MapValue wanted) {
             return wanted.entries().entrySet().stream()
                     .allMatch(entry -> covers(object.entries().get(entry.getKey()), entry.getValue(), in));
@@ -85,14 +92,14 @@ final class JsonMembers {
     }
 
     static boolean isScalar(AttributeValue value) {
-        return !(value instanceof MapValue) && !(value instanceof ListValue);
+        return !(value instanceof MapValue) && !kind(value).equals("array");
     }
 
     static Predicate<AttributeValue> keyTest(AttributeValue document) {
         if (document instanceof MapValue) {
             return key -> at(document, key) != null;
         }
-        Set<AttributeValue> elements = new HashSet<>(Spread.elements(document));
+        Set<AttributeValue> elements = new HashSet<>(Spread.elements(Jsonb.shown(document)));
         return key -> key instanceof StringValue && elements.contains(key);
     }
 
@@ -111,7 +118,7 @@ final class JsonMembers {
         if (!kind(value).equals("array")) {
             throw unfit("array", value);
         }
-        return Spread.elements(value);
+        return Spread.elements(Jsonb.shown(value));
     }
 
     static MapValue object(AttributeValue value) {
@@ -136,7 +143,7 @@ final class JsonMembers {
                             + pretty(object.entries().get(key), inner))
                     .collect(Collectors.joining(",", "{", margin + "}"));
         }
-        return value instanceof ListValue array
+        return Jsonb.shown(value) instanceof ListValue array
                 ? array.elements().stream()
                         .map(element -> inner + pretty(element, inner))
                         .collect(Collectors.joining(",", "[", margin + "]"))

@@ -67,6 +67,12 @@ public sealed interface WritePlan {
     @Nullable
     Returned returned();
 
+    /** Whether RETURNING has expressions, which can fail after the items are written. */
+    default boolean computesReturned() {
+        Returned returned = returned();
+        return returned != null && !returned.outputs().stream().allMatch(Scalar.Attribute.class::isInstance);
+    }
+
     /**
      * INSERT, UPSERT and REPLACE of one or more rows.
      *

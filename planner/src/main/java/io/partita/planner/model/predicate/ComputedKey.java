@@ -8,6 +8,7 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.Shards;
+import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +59,12 @@ public sealed interface ComputedKey {
         return computed == null ? null : computed.attribute().path().attribute();
     }
 
-    /** The date or time of which a scalar is what it is ordered by; otherwise the scalar itself. */
+    /** The date or time of which a scalar is what it is ordered by; otherwise the scalar itself. The text of an interval does not have its order. */
     static Scalar unordered(Scalar scalar) {
         return scalar instanceof Scalar.Call call
                         && (call.function() == ScalarFunctions.TIME_ORDER
                                 || call.function() == ScalarFunctions.TIME_FORM)
+                        && !call.operands().contains(new Scalar.Constant(AttributeValue.of(SqlType.INTERVAL.name())))
                 ? unordered(call.operands().get(0))
                 : scalar;
     }

@@ -47,6 +47,7 @@ public final class Execution extends CallLimit {
     private volatile boolean isOnTrial;
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
+    private @Nullable Set<Warning> warned;
     private volatile @Nullable StatementClock clock;
     private Map<String, String> settings = Map.of();
     private volatile Consumer<Progress> listener = progress -> {};
@@ -103,6 +104,11 @@ public final class Execution extends CallLimit {
     /** Gives it the numbers of its connection, before it begins. */
     public void continueFrom(DrawnNumbers ofConnection) {
         drawn = ofConnection;
+    }
+
+    /** Gives it the differences between editions that its connection has reported, before it begins. */
+    public void reportOnce(Set<Warning> ofConnection) {
+        warned = ofConnection;
     }
 
     /** Those of its connection. An execution without one remembers none. */
@@ -285,6 +291,9 @@ public final class Execution extends CallLimit {
 
     /** Warns of something, once: a subquery may do it for every row around it. */
     public void warn(Warning warning) {
+        if (warned != null && warning.sqlState().equals(Warning.OLDER_EDITION) && !warned.add(warning)) {
+            return;
+        }
         synchronized (warnings) {
             warnings.putIfAbsent(warning, () -> warning);
         }
@@ -440,6 +449,17 @@ public final class Execution extends CallLimit {
 
         /** Ordering an index drops the second index by which a driver of 0.3.0 finds its rows. */
         public static final String SIBLING_DROPPED = "01P58";
+
+        /** The statement means something else in the next edition. A connection reports each such difference once. */
+        public static final String OLDER_EDITION = "01P60";
+
+        /** The difference continues "with edition=2,". */
+        public static Warning ofEdition(String difference) {
+            return new Warning(
+                    OLDER_EDITION,
+                    "the statement has its meaning of edition 1; with edition=2 (SET partita.edition = 2 on PostgreSQL's port), "
+                            + difference);
+        }
     }
 
     /**

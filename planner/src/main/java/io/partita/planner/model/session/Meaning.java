@@ -1,6 +1,6 @@
 package io.partita.planner.model.session;
 
-/** A point in which PostgreSQL differs from the dialect {@code sql}. Code asks a dialect for one of these, and never for its name. */
+/** A point in which dialects or editions differ. Code asks for one of these, and never for the name of a dialect or the number of an edition. */
 public enum Meaning {
     /** What Partita leaves out is refused with 0AP02, and not as a mistake in the statement. */
     UNSUPPORTED_STATE,
@@ -50,5 +50,34 @@ public enum Meaning {
     /** Unquoted aliases and names of new SQL objects are in lower case, and other results have PostgreSQL's labels. */
     POSTGRESQL_NAMES,
     /** Metadata has PostgreSQL's product name, schema and lower case. */
-    POSTGRESQL_METADATA
+    POSTGRESQL_METADATA,
+    /** A block comment may contain block comments. */
+    NESTED_COMMENTS(2, 1),
+    /** A column of a SQL table that one statement drops and adds is a new column. */
+    READDED_COLUMNS_ARE_NEW(2, 2),
+    /** CREATE TABLE … AS gives its table no key. */
+    COPIES_WITHOUT_KEYS(Meaning.NEVER, 2);
+
+    private static final int NEVER = Integer.MAX_VALUE;
+
+    private final int inSql;
+    private final int inPostgresql;
+
+    Meaning() {
+        this(NEVER, 1);
+    }
+
+    /** Takes the first edition in which each dialect has the meaning. */
+    Meaning(int inSql, int inPostgresql) {
+        this.inSql = inSql;
+        this.inPostgresql = inPostgresql;
+    }
+
+    boolean holdsIn(SessionOptions.Dialect dialect, int edition) {
+        return switch (dialect) {
+            case SQL -> edition >= inSql;
+            case POSTGRESQL -> edition >= inPostgresql;
+            case PARTIQL -> false;
+        };
+    }
 }

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
  * @param hidesExpired whether reads pass over items that have expired and are not deleted yet
  * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
  * @param isInUtc whether the session computes times in UTC, as the expressions of indexes do
+ * @param edition selects between released meanings and their successors
  */
 public record SessionOptions(
         Dialect dialect,
@@ -43,7 +44,8 @@ public record SessionOptions(
         ThrottleOptions throttling,
         WorkLimits work,
         boolean pushesDown,
-        boolean isInUtc) {
+        boolean isInUtc,
+        int edition) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -62,7 +64,8 @@ public record SessionOptions(
             ThrottleOptions.DEFAULT,
             WorkLimits.DEFAULT,
             true,
-            true);
+            true,
+            1);
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -80,8 +83,9 @@ public record SessionOptions(
             return this != PARTIQL;
         }
 
+        /** Whether it has the meaning in every edition. */
         public boolean has(Meaning meaning) {
-            return this == POSTGRESQL;
+            return meaning.holdsIn(this, 1);
         }
     }
 
@@ -99,6 +103,15 @@ public record SessionOptions(
         AUTO,
         WARN,
         ERROR
+    }
+
+    public boolean has(Meaning meaning) {
+        return meaning.holdsIn(dialect, edition);
+    }
+
+    /** Whether only the next edition has the meaning, so that a statement which depends on it has to warn. */
+    public boolean precedes(Meaning meaning) {
+        return !has(meaning) && meaning.holdsIn(dialect, edition + 1);
     }
 
     public SessionOptions withDialect(Dialect value) {
@@ -187,7 +200,8 @@ public record SessionOptions(
                 throttling,
                 copy.work,
                 pushesDown,
-                copy.isInUtc);
+                copy.isInUtc,
+                edition);
     }
 
     /** A mutable copy of these options. */

@@ -37,6 +37,14 @@ public final class Jsonb {
         return whole.equals(NULL) ? AttributeValue.nullValue() : whole;
     }
 
+    /** A value as JSON shows it: a set is an array, and a binary is its text in Base64. The members of a map or list stay as they are. */
+    public static AttributeValue shown(AttributeValue value) {
+        return switch (member(value).type()) {
+            case SS, NS, BS, B -> ValueJson.parse(ValueJson.of(value));
+            default -> value;
+        };
+    }
+
     /** The keys of an object, the shorter ones first. */
     public static List<String> keys(MapValue object) {
         return object.entries().keySet().stream().sorted(KEY_ORDER).toList();
@@ -50,7 +58,7 @@ public final class Jsonb {
                             + text(object.entries().get(key)))
                     .collect(Collectors.joining(", ", "{", "}"));
         }
-        return value instanceof ListValue array
+        return shown(value) instanceof ListValue array
                 ? array.elements().stream().map(Jsonb::text).collect(Collectors.joining(", ", "[", "]"))
                 : ValueJson.of(member(value));
     }

@@ -72,6 +72,7 @@ record House(String root) {
                             DRIVER,
                             PGWIRE,
                             WORKBENCH,
+                            PARSER,
                             SERVER,
                             CLUSTER,
                             CACHE,

@@ -57,6 +57,18 @@ final class SqlViewTest {
     }
 
     @Test
+    void aNestedCommentHidesItsStatements() throws Exception {
+        try (WorkbenchProcess workbench = new WorkbenchProcess(scene.url() + "?edition=2")) {
+            Browser page = scene.open(workbench);
+            page.view("SQL");
+            page.write("/* a /* b */ DELETE FROM customers; */ SELECT UPPER(name) FROM customers")
+                    .click("Run")
+                    .shows("ADA");
+        }
+        assertThat(scene.sql("SELECT COUNT(*) FROM customers")).isEqualTo("1");
+    }
+
+    @Test
     void thePlanIsAPicture() throws IOException {
         Browser page = scene.open("SQL")
                 .write(

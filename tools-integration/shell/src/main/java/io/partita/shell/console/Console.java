@@ -1,12 +1,12 @@
 package io.partita.shell.console;
 
 import io.partita.jdbc.error.Printable;
+import io.partita.parser.script.ScriptReader;
 import io.partita.shell.encoding.FileName;
 import io.partita.shell.session.CatalogNames;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.session.Session;
 import io.partita.shell.session.ShellCommand;
-import io.partita.shell.text.FirstWord;
 import io.partita.shell.text.ScriptStep;
 import io.partita.shell.text.StatementAssembler;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class Console {
         LineReaderBuilder builder = LineReaderBuilder.builder()
                 .terminal(terminal)
                 .appName("partita")
-                .parser(new LineParser())
+                .parser(new LineParser(session::nestsComments))
                 .completer(new StatementCompleter(names))
                 .variable(LineReader.SECONDARY_PROMPT_PATTERN, "    ...> ")
                 .variable(LineReader.INDENTATION, 0)
@@ -86,7 +86,7 @@ public final class Console {
     }
 
     private void execute(String text) {
-        List<ScriptStep> steps = StatementAssembler.split(text);
+        List<ScriptStep> steps = StatementAssembler.split(text, session.nestsComments());
         SignalHandler before = terminal.handle(Signal.INT, signal -> session.cancel());
         try {
             String[] words = text.strip().replaceFirst(";$", "").split("\\s+", 2);
@@ -101,7 +101,7 @@ public final class Console {
         for (ScriptStep step : steps) {
             if (step instanceof ScriptStep.Statement statement) {
                 lastStatement = statement.text() + ";";
-                if (DEFINITIONS.contains(FirstWord.of(statement.text()))) {
+                if (DEFINITIONS.contains(new ScriptReader(statement.text()).nextWord())) {
                     names.forget();
                 }
             }

@@ -3,12 +3,13 @@ package io.partita.shell.console;
 import io.partita.shell.text.StatementAssembler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
 import org.jline.reader.Parser;
 
 /** Tells the line editor when a statement is complete, and which word is to be completed. */
-final class LineParser implements Parser {
+record LineParser(BooleanSupplier nestsComments) implements Parser {
 
     @Override
     public Words parse(String text, int cursor, ParseContext context) {
@@ -18,8 +19,8 @@ final class LineParser implements Parser {
         return Words.of(text, cursor);
     }
 
-    private static void requireComplete(String text) {
-        StatementAssembler assembler = new StatementAssembler();
+    private void requireComplete(String text) {
+        StatementAssembler assembler = new StatementAssembler(nestsComments);
         text.lines().forEach(assembler::add);
         if (assembler.isPending()) {
             throw new EOFError(-1, -1, "the statement goes on", assembler.awaited());

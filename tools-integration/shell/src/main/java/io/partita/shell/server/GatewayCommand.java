@@ -94,6 +94,9 @@ public final class GatewayCommand implements Callable<Integer> {
                             + BILLED_UNITS_PER_STATEMENT + " by default.")
     private Map<String, String> properties = new LinkedHashMap<>();
 
+    @Mixin
+    private EditionOption edition = new EditionOption();
+
     @Option(names = "--allow-loosening", description = PostgresqlOptions.LOOSENING)
     private boolean allowsLoosening;
 
@@ -134,7 +137,10 @@ public final class GatewayCommand implements Callable<Integer> {
     }
 
     private void check() {
-        if (certificates.areHalf()) {
+        String wrongEdition = edition.addTo(properties);
+        if (wrongEdition != null) {
+            throw wrongUsage(wrongEdition);
+        } else if (certificates.areHalf()) {
             throw wrongUsage("give both --tls-cert and --tls-key, or neither");
         } else if (!host.isLoopbackAddress() && withoutAuthentication) {
             throw wrongUsage(

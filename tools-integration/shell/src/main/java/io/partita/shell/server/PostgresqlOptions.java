@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The port of a server or node for PostgreSQL's clients. */
@@ -44,15 +45,20 @@ final class PostgresqlOptions {
             description = "The read units of all these sessions together. Default: no bound.")
     private long unitsPerHour;
 
+    @Mixin
+    private EditionOption edition = new EditionOption();
+
     private ConnectionSettings settings = ConnectionSettings.DEFAULT;
 
     /** Reads the options, and returns what is wrong with them, or null. */
     @Nullable
     String check(int maxSessions) {
-        if (port == null) {
-            return properties.isEmpty() && !allowsLoosening && unitsPerHour == 0
-                    ? null
-                    : "the other options that begin with --pg- need --pg-port";
+        if (port == null && (!properties.isEmpty() || allowsLoosening || unitsPerHour != 0)) {
+            return "the other options that begin with --pg- need --pg-port";
+        }
+        String wrongEdition = edition.addTo(properties);
+        if (port == null || wrongEdition != null) {
+            return wrongEdition;
         } else if (port < 0 || port > 65_535) {
             return "--pg-port must be from 0 to 65535";
         } else if (maxSessions == 0) {

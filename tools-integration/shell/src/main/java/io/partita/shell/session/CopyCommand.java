@@ -1,5 +1,6 @@
 package io.partita.shell.session;
 
+import io.partita.parser.script.ScriptReader;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,21 +14,20 @@ import org.jspecify.annotations.Nullable;
  */
 record CopyCommand(
         String statement, boolean loads, @Nullable String file) {
-    /** A quoted text or name, a comment, a parenthesis, or the clause that names the data. */
-    private static final Pattern PART = Pattern.compile(
-            "(?is)'[^']*+'|\"[^\"]*+\"|--[^\n]*+|/\\*.*?\\*/|[()]|\\b(FROM|TO)\\b\\s*+((?:'[^']*+')++|[^\\s;()]++)");
+    /** The name of a file is no token of SQL. */
+    private static final Pattern FILE = Pattern.compile("\\s*+((?:'[^']*+')++|[^\\s;()]++)");
 
     /** Reads a whole COPY statement; empty if it names no data. */
     static Optional<CopyCommand> of(String copy) {
-        Matcher part = PART.matcher(copy);
-        for (int depth = 0; part.find(); ) {
-            depth += part.group().equals("(") ? 1 : part.group().equals(")") ? -1 : 0;
-            if (depth == 0 && part.group(1) != null) {
-                boolean loads = part.group(1).equalsIgnoreCase("FROM");
+        ScriptReader words = new ScriptReader(copy);
+        for (String word = words.nextWord(); !word.isEmpty(); word = words.nextWord()) {
+            boolean loads = word.equals("FROM");
+            Matcher file = FILE.matcher(copy).region(words.offset(), copy.length());
+            if ((loads || word.equals("TO")) && file.lookingAt()) {
                 String stream = loads ? "STDIN" : "STDOUT";
-                String name = part.group(2);
+                String name = file.group(1);
                 return Optional.of(new CopyCommand(
-                        copy.substring(0, part.end(1)) + " " + stream + copy.substring(part.end()),
+                        copy.substring(0, words.offset()) + " " + stream + copy.substring(file.end()),
                         loads,
                         name.equalsIgnoreCase(stream)
                                 ? null

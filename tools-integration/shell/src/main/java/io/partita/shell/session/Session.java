@@ -2,6 +2,8 @@ package io.partita.shell.session;
 
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.error.Printable;
+import io.partita.parser.script.NestedComments;
+import io.partita.parser.script.ScriptReader;
 import io.partita.shell.encoding.DeclaredEncoding;
 import io.partita.shell.encoding.FileName;
 import io.partita.shell.encoding.ScriptText;
@@ -9,7 +11,6 @@ import io.partita.shell.help.SyntaxHelp;
 import io.partita.shell.print.Style;
 import io.partita.shell.session.DisplaySettings.Format;
 import io.partita.shell.text.CopyLines;
-import io.partita.shell.text.FirstWord;
 import io.partita.shell.text.ScriptLines;
 import io.partita.shell.text.ScriptStep;
 import io.partita.shell.text.StatementAssembler;
@@ -88,6 +89,15 @@ public final class Session {
         }
     }
 
+    /** Whether comments nest in the present dialect and edition. A lost connection runs nothing either way. */
+    public boolean nestsComments() {
+        try {
+            return connection.unwrap(PartitaConnection.class).nestsComments();
+        } catch (SQLException closed) {
+            return true;
+        }
+    }
+
     /** Closes the file of {@code \o}, if there is one. */
     public void closeOutput() {
         runner.results().closeFile();
@@ -110,7 +120,7 @@ public final class Session {
      * @return whether all statements succeeded; without {@link #setContinuing} the first that fails is the last
      */
     public boolean run(BufferedReader script, String name) throws IOException {
-        StatementAssembler assembler = new StatementAssembler();
+        StatementAssembler assembler = new StatementAssembler(this::nestsComments);
         Supplier<Reader> outer = followingData;
         followingData = () -> new CopyLines(script, assembler);
         try {
@@ -173,8 +183,10 @@ public final class Session {
         return good;
     }
 
-    private boolean runStatement(String text, String place) {
-        String word = FirstWord.of(text);
+    private boolean runStatement(String written, String place) {
+        String flat = NestedComments.flatten(written);
+        String text = flat.equals(written) || nestsComments() ? flat : written;
+        String word = new ScriptReader(text).nextWord();
         if (word.equals("SET") && followingData != null && DeclaredEncoding.isDeclaredBy(text)) {
             return true;
         }

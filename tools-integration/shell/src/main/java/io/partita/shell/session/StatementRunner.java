@@ -3,10 +3,10 @@ package io.partita.shell.session;
 import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
 import io.partita.jdbc.error.Printable;
+import io.partita.parser.script.ScriptReader;
 import io.partita.shell.print.RowPrinter;
 import io.partita.shell.print.Style;
 import io.partita.shell.text.FailureText;
-import io.partita.shell.text.FirstWord;
 import java.io.PrintWriter;
 import java.io.Reader;
 import java.io.Writer;
@@ -143,12 +143,15 @@ final class StatementRunner {
         CellReader reader = new CellReader(rows);
         List<String> labels = reader.labels();
         String last = labels.get(labels.size() - 1);
-        if (settings.isForPeople() && DESCRIPTIONS.contains(FirstWord.of(text)) && TEXT_COLUMNS.contains(last)) {
+        if (settings.isForPeople()
+                && DESCRIPTIONS.contains(new ScriptReader(text).nextWord())
+                && TEXT_COLUMNS.contains(last)) {
             showLines(rows, labels.size());
             return;
         }
         boolean follows = FOLLOWING.matcher(text).find();
-        RowPrinter printer = settings.printer(results.writer(), !follows && !DESCRIPTIONS.contains(FirstWord.of(text)));
+        RowPrinter printer = settings.printer(
+                results.writer(), !follows && !DESCRIPTIONS.contains(new ScriptReader(text).nextWord()));
         printer.columns(labels);
         long count = 0;
         boolean isAsInPsql = settings.isForPeople()
@@ -181,7 +184,7 @@ final class StatementRunner {
         if (!settings.isForPeople() || count < 0) {
             return;
         }
-        if (!WRITES.contains(FirstWord.of(text))) {
+        if (!WRITES.contains(new ScriptReader(text).nextWord())) {
             output.println("OK");
         } else {
             output.println("OK, " + counted(count, "row"));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assembles statements from lines: a statement ends at a semicolon that is not in a text, a quoted name or a comment;
  * a line that begins with a backslash where no statement has begun is a command to the shell. So are the words
- * help, exit and quit. For one thread.
+ * help, exit and quit. It follows the rules of the lexer, which cannot resume within a token
+ * of a stream. For one thread.
  */
 public final class StatementAssembler {
     /** The most characters that the driver accepts in a statement, comments included. */
@@ -27,8 +29,10 @@ public final class StatementAssembler {
 
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{Nd}_]*+)?\\$");
 
+    private final BooleanSupplier nestsComments;
     private final StringBuilder text = new StringBuilder();
     private State state = State.PLAIN;
+    private int openComments;
     private boolean hasContent;
     private boolean isTooLong;
     private int lines = 1;
@@ -49,13 +53,19 @@ public final class StatementAssembler {
         ESCAPED_TEXT,
         DOLLAR_TEXT,
         NAME,
+        BACKQUOTED_NAME,
         LINE_COMMENT,
         COMMENT
     }
 
+    /** It asks at each inner comment whether comments nest, because a script can change its dialect. */
+    public StatementAssembler(BooleanSupplier nestsComments) {
+        this.nestsComments = nestsComments;
+    }
+
     /** All steps of a whole text; what follows the last semicolon is a statement too. */
-    public static List<ScriptStep> split(String script) {
-        StatementAssembler assembler = new StatementAssembler();
+    public static List<ScriptStep> split(String script, boolean nestsComments) {
+        StatementAssembler assembler = new StatementAssembler(() -> nestsComments);
         List<ScriptStep> steps = new ArrayList<>();
         AFTER_LINE_BREAK.splitAsStream(script).forEach(line -> steps.addAll(assembler.add(line)));
         assembler.end().ifPresent(steps::add);
@@ -179,9 +189,13 @@ public final class StatementAssembler {
                 }
             }
             case NAME -> state = character == '"' ? State.PLAIN : state;
+            case BACKQUOTED_NAME -> state = character == '`' ? State.PLAIN : state;
             case COMMENT -> {
                 if (character == '*' && following == '/') {
-                    state = State.PLAIN;
+                    state = --openComments == 0 ? State.PLAIN : state;
+                    return 2;
+                } else if (character == '/' && following == '*' && nestsComments.getAsBoolean()) {
+                    openComments++;
                     return 2;
                 }
             }
@@ -204,6 +218,7 @@ public final class StatementAssembler {
         }
         if (character == '/' && following == '*') {
             state = State.COMMENT;
+            openComments = 1;
             return 2;
         }
         hasContent = hasContent || !Character.isWhitespace(character);
@@ -214,6 +229,8 @@ public final class StatementAssembler {
             closed = 0;
         } else if (character == '"') {
             state = State.NAME;
+        } else if (character == '`') {
+            state = State.BACKQUOTED_NAME;
         }
         return 1;
     }
@@ -229,6 +246,7 @@ public final class StatementAssembler {
             case TEXT, ESCAPED_TEXT -> "'";
             case DOLLAR_TEXT -> word.toString();
             case NAME -> "\"";
+            case BACKQUOTED_NAME -> "`";
             case COMMENT -> "*/";
             case PLAIN, LINE_COMMENT -> ";";
         };
@@ -236,6 +254,8 @@ public final class StatementAssembler {
 
     /** The end of the script: the statement that has begun, if there is one. */
     public Optional<ScriptStep> end() {
+        // One unnoticed inner comment hides the rest of a script, so the parser has to refuse the open comment.
+        hasContent |= state == State.COMMENT && nestsComments.getAsBoolean();
         return finish();
     }
 

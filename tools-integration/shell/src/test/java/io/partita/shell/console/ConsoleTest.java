@@ -90,7 +90,7 @@ class ConsoleTest {
                         LineReaderBuilder.builder()
                                 .terminal(terminal("", new ByteArrayOutputStream()))
                                 .build(),
-                        new LineParser().parse(text, text.length(), ParseContext.COMPLETE),
+                        new LineParser(() -> false).parse(text, text.length(), ParseContext.COMPLETE),
                         candidates);
         return candidates.stream().map(Candidate::value).toList();
     }

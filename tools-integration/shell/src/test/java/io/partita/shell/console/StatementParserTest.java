@@ -8,7 +8,7 @@ import org.jline.reader.Parser.ParseContext;
 import org.junit.jupiter.api.Test;
 
 class StatementParserTest {
-    private final LineParser parser = new LineParser();
+    private final LineParser parser = new LineParser(() -> false);
 
     @Test
     void waitsForTheSemicolon() {

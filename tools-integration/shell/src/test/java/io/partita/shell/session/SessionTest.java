@@ -203,10 +203,12 @@ class SessionTest {
                         .append(i)
                         .append("};");
             }
-            assertThat(cancelled.get().run(StatementAssembler.split(script.toString())))
+            assertThat(cancelled.get().run(StatementAssembler.split(script.toString(), false)))
                     .isTrue();
 
-            assertThat(cancelled.get().run(StatementAssembler.split("SELECT id, n FROM pages WHERE id = 'page'")))
+            assertThat(cancelled
+                            .get()
+                            .run(StatementAssembler.split("SELECT id, n FROM pages WHERE id = 'page'", false)))
                     .isFalse();
             assertThat(errors.toString()).startsWith("ERROR 57014: ");
             assertThat(output.toString().lines().count()).isBetween(2L, 201L);
@@ -392,7 +394,7 @@ class SessionTest {
     }
 
     private boolean type(String text) {
-        return session.run(StatementAssembler.split(text));
+        return session.run(StatementAssembler.split(text, false));
     }
 
     @Test

@@ -2,6 +2,7 @@
 import { post, shareToken, takeToken } from "./common/api.js";
 import { attempt, find } from "./common/dom.js";
 import { rightsOn } from "./common/rights.js";
+import { nestComments } from "./common/script.js";
 import { dataView } from "./data/view.js";
 import { modelView } from "./model/view.js";
 import { operationsView } from "./operations/view.js";
@@ -19,7 +20,8 @@ const MAKERS = new Map([
 const views = new Map();
 
 async function showDatabase() {
-  const { url } = await post("about");
+  const { url, nestsComments } = await post("about");
+  nestComments(nestsComments);
   // If the database is away, the view reports that.
   const { user, mayWrite } = await rightsOn().catch(() => ({ user: "", mayWrite: true }));
   const text = [user, !mayWrite && "read-only"].filter(Boolean).join(" · ");

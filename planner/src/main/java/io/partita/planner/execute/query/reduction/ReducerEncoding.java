@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 public final class ReducerEncoding implements ReducerProvider {
-    /** Version 2 adds types of timestamps, which a reader of version 1 would take for TIME. The layout is the same. */
-    private static final int VERSION = 2;
+    /** Version 2 adds types of timestamps, and in version 3 the functions of JSON take a set for an array. The layout is the same. */
+    private static final int VERSION = 3;
 
     private static final int MAX_SLOT = 1 << 16;
 

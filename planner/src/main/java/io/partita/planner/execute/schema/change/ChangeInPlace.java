@@ -19,7 +19,6 @@ import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.RowRewrite;
 import java.time.Instant;
@@ -72,7 +71,7 @@ final class ChangeInPlace {
                                 TableRules.of(after.schema()), after.name(), created.toEpochMilli(), keepsGuards)
                         .in(after.schema())),
                 created);
-        this.conversion = new RowConversion(rewrite, target, context);
+        this.conversion = new RowConversion(rewrite, before, target, context);
         this.built = withOtherIds(target, replacesGuards ? TableRules.NONE : before.rules());
         Map<Boolean, List<String>> hidden = target.rules().packed().keySet().stream()
                 .filter(attribute -> !after.key().contains(attribute))
@@ -297,7 +296,7 @@ final class ChangeInPlace {
         List<Update.Action> actions = new ArrayList<>();
         for (String attribute : staged) {
             AttributeValue value = converted.get(attribute);
-            if (!Objects.equals(value, row.get(attribute)) && (Truth.isKnown(value) || row.get(attribute) != null)) {
+            if (!Objects.equals(value, row.get(attribute))) {
                 actions.add(new Update.SetTo(
                         Path.of(StagedRows.attribute(attribute)),
                         new Update.Constant(value == null ? AttributeValue.nullValue() : value)));

@@ -2,6 +2,7 @@ package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.write.IdentityValues;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.model.catalog.SequenceFunction;
@@ -13,6 +14,7 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
@@ -21,7 +23,10 @@ import io.partita.planner.model.plan.RowRewrite;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +39,21 @@ final class RowConversion {
     private final Sequences sequences;
     private final IdentityValues numbers;
     private final Map<String, AttributeValue> constants = new HashMap<>();
+
+    /** The columns that get values under a name that was not declared. An application may have written that attribute already. */
+    private final Set<String> claimed = new TreeSet<>();
+
+    private final KeySchema formerKey;
     private long highest;
 
-    RowConversion(RowRewrite rewrite, SqlTable target, ChangeContext context) {
+    RowConversion(RowRewrite rewrite, SqlTable before, SqlTable target, ChangeContext context) {
         this.rewrite = rewrite;
         this.target = target;
+        this.formerKey = before.definition().key();
+        claimed.addAll(rewrite.renamed().keySet());
+        claimed.addAll(rewrite.computed().keySet());
+        claimed.removeIf(column -> Hidden.isName(column) || formerKey.contains(column));
+        before.definition().columns().forEach(column -> claimed.remove(column.name()));
         this.columns = ColumnRules.of(target.definition());
         this.arguments = context.reads().arguments();
         this.sequences = context.catalog().sequences();
@@ -71,13 +86,15 @@ final class RowConversion {
     Item convert(Item row) {
         Map<String, AttributeValue> converted = new HashMap<>(row.attributes());
         converted.keySet().removeAll(rewrite.removed());
-        rewrite.renamed().forEach((column, origin) -> converted.compute(column, (name, old) -> row.get(origin)));
+        rewrite.renamed()
+                .forEach((column, origin) ->
+                        converted.compute(column, (name, old) -> orOwn(row.get(origin), row, column)));
         rewrite.computed()
                 .forEach((column, value) -> converted.compute(
                         column,
                         (name, old) -> target.rowRules().generated().containsKey(column)
                                 ? null
-                                : assigned(column, value.evaluate(row, arguments))));
+                                : assigned(column, orOwn(value.evaluate(row, arguments), row, column))));
         constants.forEach(converted::putIfAbsent);
         rewrite.filled()
                 .forEach((column, value) -> converted.computeIfAbsent(
@@ -96,7 +113,30 @@ final class RowConversion {
         }
         Item item = Item.of(converted);
         WriteKeys.require(target, item);
-        return target.rowRules().complete(item);
+        Item complete = target.rowRules().complete(item);
+        claimed.forEach(column -> requireKept(row, column, complete.get(column)));
+        return complete;
+    }
+
+    /** A row that gets no value for a claimed column keeps its own. */
+    private @Nullable AttributeValue orOwn(@Nullable AttributeValue value, Item row, String column) {
+        return !Truth.isKnown(value) && claimed.contains(column) && row.get(column) != null ? row.get(column) : value;
+    }
+
+    private void requireKept(Item row, String column, @Nullable AttributeValue value) {
+        if (Truth.isKnown(row.get(column)) && !row.get(column).equals(value)) {
+            String key = formerKey.attributes().stream()
+                    .filter(attribute -> !Hidden.isName(attribute.name()))
+                    .map(attribute -> attribute.name() + " = " + ScalarText.of(row.get(attribute.name())) + ", ")
+                    .collect(Collectors.joining());
+            throw new QueryException(
+                    QueryErrorCode.DUPLICATE_OBJECT,
+                    "an item of \"" + target.name() + "\" already has the attribute " + column + " (" + key + column
+                            + " = "
+                            + ScalarText.of(row.get(column)) + "), and the change would "
+                            + (value == null ? "remove it" : "replace it by " + ScalarText.of(value))
+                            + "; REMOVE the unwanted values with UPDATE first, or choose another name");
+        }
     }
 
     private @Nullable AttributeValue drawn(Scalar value) {

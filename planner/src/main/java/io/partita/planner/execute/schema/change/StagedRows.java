@@ -24,7 +24,7 @@ final class StagedRows {
 
     private StagedRows() {}
 
-    /** Where the next value of an attribute waits. NULL there removes the attribute. */
+    /** Where the next value of an attribute waits. NULL there removes the attribute if the row has it, and is stored otherwise. */
     static String attribute(String target) {
         return PREFIX + target;
     }
@@ -37,7 +37,7 @@ final class StagedRows {
             if (value != null) {
                 actions.add(new Update.Remove(Path.of(attribute(target))));
                 actions.add(
-                        value.type() == AttributeType.NULL
+                        value.type() == AttributeType.NULL && row.get(target) != null
                                 ? new Update.Remove(Path.of(target))
                                 : new Update.SetTo(Path.of(target), new Update.Constant(value)));
             }

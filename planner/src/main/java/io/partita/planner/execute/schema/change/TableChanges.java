@@ -157,7 +157,7 @@ public final class TableChanges {
     public void rehearse(Plan.ChangingTable plan) {
         SqlTable before = plan.before();
         SqlTable target = context.imagine(plan.after(), before.description().created());
-        RowConversion conversion = new RowConversion(plan.rows(), target, context);
+        RowConversion conversion = new RowConversion(plan.rows(), before, target, context);
         try (ChangeLease lease = new ChangeLease(context, before, false)) {
             RowAudit audit = new RowAudit(context, lease, target, List.of(), plan.rows(), (rule, violation) -> {
                 throw violation;

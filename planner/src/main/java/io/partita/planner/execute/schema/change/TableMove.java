@@ -156,7 +156,7 @@ record TableMove(ChangeContext context, Settling settling) {
 
     private void copy(ChangeLease lease, SqlTable successor, SqlTable target, RowRewrite rewrite) {
         String name = target.name();
-        RowConversion conversion = new RowConversion(rewrite, target, context);
+        RowConversion conversion = new RowConversion(rewrite, lease.table(), target, context);
         RowAudit audit = new RowAudit(
                 context,
                 lease,

@@ -85,7 +85,7 @@ public final class ConstrainedWrites implements StatementRules {
     /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
     public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
         if (WriteExecutor.writesOneItem(plan)) {
-            return plan.failsOnDuplicates()
+            return plan.failsOnDuplicates() && !plan.computesReturned()
                     ? statement.apply(forEachRow(null, store))
                     : atomic.executeWhole(plan, this, statement);
         }

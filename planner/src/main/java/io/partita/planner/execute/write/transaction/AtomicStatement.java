@@ -14,6 +14,7 @@ import io.partita.planner.execute.access.CapacityWait;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.transaction.AtomicAttempt.Extent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -136,7 +137,9 @@ public final class AtomicStatement {
                     ? execute(plan, null, statement)
                     : statement.apply(store);
         }
-        return inParts(rules, statement, reasonForParts(rules, extent, cause, isLost));
+        // One item is written whole in any case. Only a failure of its RETURNING is then not undone.
+        String obstacle = rules == null && WriteExecutor.writesOneItem(plan) ? obstacle(cause) : null;
+        return inParts(rules, statement, obstacle != null ? obstacle : reasonForParts(rules, extent, cause, isLost));
     }
 
     /** The transaction behind the store that a statement was given, or null if it is written in parts. */

@@ -40,6 +40,11 @@ class ReleasedPeersTest {
             work(released, url + "&execution=server");
             work(released, url + "&execution=server&dialect=postgresql&tablePrefix=pg_");
             work(released, url + "&execution=driver&tablePrefix=far_");
+            // The released server does not know this option, so it must not get such statements.
+            try (Connection newer = DriverManager.getConnection(url + "&edition=2")) {
+                run(newer, "ALTER TABLE ours DROP COLUMN n, ADD COLUMN n INT DEFAULT 5");
+                assertThat(run(newer, "SELECT n FROM ours")).isEqualTo("5 5");
+            }
         });
     }
 

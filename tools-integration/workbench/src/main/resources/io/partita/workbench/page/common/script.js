@@ -1,7 +1,30 @@
 /** Splits SQL into its words and statements, without parsing it. */
 
 const TOKEN =
-  /--[^\n]*|\/\*[^]*?(?:\*\/|$)|(\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$)[^]*?(?:\1|$)|[Ee]'(?:[^'\\]|\\[^]|'')*(?:'|$)|'[^']*(?:'|$)|(?:"[^"]*(?:"|$))+|[\p{L}\p{N}_$]+|\S/gu;
+  /--[^\r\n]*|\/\*|`[^`]+`|(\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$)[^]*?(?:\1|$)|[Ee]'(?:[^'\\]|\\[^]|'')*(?:'|$)|'[^']*(?:'|$)|(?:"[^"]*(?:"|$))+|[\p{L}\p{N}_$]+|\S/gu;
+
+let commentsNest = false;
+
+/** Follows the dialect and the edition of the database. @param {boolean} nest */
+export function nestComments(nest) {
+  commentsNest = nest;
+}
+
+/** A comment without an end counts as a token, so that the parser refuses it. @param {string} sql */
+function* tokensOf(sql) {
+  const tokens = new RegExp(TOKEN);
+  const marks = commentsNest ? /\/\*|\*\//g : /\*\//g;
+  for (let found = tokens.exec(sql); found; found = tokens.exec(sql)) {
+    let open = found[0] === "/*" ? 1 : 0;
+    while (open > 0 && tokens.lastIndex < sql.length) {
+      marks.lastIndex = tokens.lastIndex;
+      const mark = marks.exec(sql);
+      tokens.lastIndex = mark ? marks.lastIndex : sql.length;
+      open += mark?.[0] === "*/" ? -1 : 1;
+    }
+    yield { token: sql.slice(found.index, tokens.lastIndex), index: found.index, isComment: open === 0 && /^(--|\/\*)/.test(found[0]) };
+  }
+}
 
 /** @typedef {{text: string, start: number, comments: string[]}} ScriptStatement with the lines of comment before it */
 
@@ -10,14 +33,14 @@ export function statementsOf(script) {
   const statements = [];
   let start = -1;
   let comments = [];
-  for (const { 0: token, index } of script.matchAll(TOKEN)) {
+  for (const { token, index, isComment } of tokensOf(script)) {
     if (token === ";" && start >= 0) {
       statements.push({ text: script.slice(start, index), start, comments });
       start = -1;
       comments = [];
     } else if (start < 0 && token.startsWith("--")) {
       comments.push(token.slice(2).trim());
-    } else if (start < 0 && token !== ";" && !token.startsWith("/*")) {
+    } else if (start < 0 && token !== ";" && !isComment) {
       start = index;
     }
   }
@@ -28,9 +51,9 @@ export function statementsOf(script) {
 export function outerWords(sql) {
   const words = [];
   let depth = 0;
-  for (const { 0: token, index } of sql.matchAll(TOKEN)) {
+  for (const { token, index, isComment } of tokensOf(sql)) {
     depth += "([{".includes(token) ? 1 : ")]}".includes(token) ? -1 : 0;
-    if (depth === 0 && !/^(--|\/\*)/.test(token)) {
+    if (depth === 0 && !isComment) {
       words.push({ word: token.toUpperCase(), start: index, end: index + token.length });
     }
   }
@@ -39,7 +62,7 @@ export function outerWords(sql) {
 
 /** Whether a statement has a name, in any case and with or without quotes, other than after AS. @param {string} sql @param {string} name */
 export function mentions(sql, name) {
-  const words = sql.toUpperCase().match(TOKEN) ?? [];
+  const words = [...tokensOf(sql)].map(({ token }) => token.toUpperCase());
   return words.some((word, i) => words[i - 1] !== "AS" && word.replaceAll('"', "") === name.toUpperCase());
 }
 

@@ -14,6 +14,8 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.type.SqlType;
@@ -38,6 +40,7 @@ public final class Aggregation {
     private final List<AttributeType> types;
     private final @Nullable AttributeType usualType;
     private final boolean takesSeveral;
+    private final boolean hasOwnSeparators;
     /** The column that holds states to merge, or -1 if the rows hold values. */
     private final int stateColumn;
 
@@ -70,6 +73,9 @@ public final class Aggregation {
         this.takesSeveral = call.function().takesPairs()
                 || (call.function() == AggregateFunction.COUNT
                         && call.operands().size() > 1);
+        this.hasOwnSeparators = call.function() == AggregateFunction.LISTAGG
+                && call.operands().size() > 1
+                && !call.operands().get(1).isConstant();
         Comparator<AttributeValue> plain = call.function().extremeOrder();
         this.extremeOrder = plain == null ? null : warning(plain);
         requireType();
@@ -168,8 +174,12 @@ public final class Aggregation {
             }
             case MODE -> new CollectedValues(order, arguments, memory, Percentile::mostFrequent);
             case LISTAGG -> {
-                String separator = separator();
-                yield new CollectedValues(order, arguments, memory, values -> joined(values, separator, memory));
+                String separator = hasOwnSeparators ? "" : separator(Row.EMPTY);
+                yield new CollectedValues(
+                        order,
+                        arguments,
+                        memory,
+                        values -> joined(hasOwnSeparators ? separated(values) : values, separator, memory));
             }
         };
     }
@@ -188,15 +198,25 @@ public final class Aggregation {
         };
     }
 
-    private String separator() {
+    private String separator(Row row) {
         if (call.operands().size() < 2) {
             return "";
         }
-        AttributeValue separator = call.operands().get(1).evaluate(Row.EMPTY, arguments);
+        AttributeValue separator = call.operands().get(1).evaluate(row, arguments);
         if (separator instanceof StringValue text) {
             return text.value();
+        } else if (!Truth.isKnown(separator)) {
+            return "";
         }
         throw new QueryException(QueryErrorCode.TYPE_MISMATCH, "LISTAGG takes a text as its separator");
+    }
+
+    /** The separator of each row stands before its value, except in the first row. */
+    private static List<AttributeValue> separated(List<AttributeValue> pairs) {
+        return pairs.stream()
+                .flatMap(pair -> Spread.elements(pair).stream())
+                .skip(1)
+                .toList();
     }
 
     private static AttributeValue joined(List<AttributeValue> values, String separator, MemoryBound memory) {
@@ -251,7 +271,10 @@ public final class Aggregation {
         if (value == null || value == NullValue.NULL) {
             return countsNulls ? NullValue.NULL : null;
         }
-        return isTaken(row, operand, value) ? value : null;
+        if (!isTaken(row, operand, value)) {
+            return null;
+        }
+        return hasOwnSeparators ? AttributeValue.of(List.of(AttributeValue.of(separator(row)), value)) : value;
     }
 
     private boolean isTaken(Row row, Scalar of, AttributeValue value) {

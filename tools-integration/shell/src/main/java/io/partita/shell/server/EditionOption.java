@@ -1,0 +1,33 @@
+package io.partita.shell.server;
+
+import io.partita.jdbc.open.ConnectionProperty;
+import java.sql.SQLException;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The edition with which the sessions of PostgreSQL's clients begin. */
+final class EditionOption {
+    @Option(
+            names = "--edition",
+            paramLabel = "N",
+            description = "The edition of SQL for PostgreSQL's clients, 1 or 2. Choose 2 for new programs. Default: 1")
+    private @Nullable String edition;
+
+    /** Adds the edition to the properties of the sessions, and returns what is wrong with it, or null. */
+    @Nullable
+    String addTo(Map<String, String> properties) {
+        if (edition == null) {
+            return null;
+        }
+        try {
+            String other = properties.put(
+                    ConnectionProperty.EDITION.propertyName(), ConnectionProperty.EDITION.checked(edition));
+            return other == null || other.equals(edition)
+                    ? null
+                    : "--edition and the property edition disagree; leave one out";
+        } catch (SQLException wrong) {
+            return "--edition: " + wrong.getMessage();
+        }
+    }
+}
