@@ -104,8 +104,6 @@
 
   <properties>
     <module.name>io.partita.engine.remote</module.name>
-    <!-- Most other modules wait for the tests of this one. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <build>

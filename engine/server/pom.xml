@@ -14,8 +14,6 @@
 
   <properties>
     <module.name>io.partita.engine.server</module.name>
-    <!-- Most other modules wait for the tests of this one. -->
-    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

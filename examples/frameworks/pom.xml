@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.partita.examples.frameworks</module.name>
+    <!-- With the value none, this module compiles before the driver is packaged. -->
+    <bundled.groups>*</bundled.groups>
     <!-- A profile adds this module, so its tests need no tag to run in CI. -->
     <groups/>
     <spring.version>${spring-of-boot.version}</spring.version>
@@ -39,7 +41,7 @@
       <version>${project.version}</version>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
+          <groupId>${bundled.groups}</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -179,10 +181,7 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludes>
-                <exclude>**/PostgresqlLibrariesTest*</exclude>
-                <exclude>**/*$*</exclude>
-              </excludes>
+              <excludedGroups>older-mybatis,${excludedGroups}</excludedGroups>
             </configuration>
           </execution>
           <!-- Flowable calls a method that MyBatis 3.6 no longer has. -->

@@ -74,6 +74,7 @@ class ArchiveIT {
 
     /** The commands get a directory and ports of this test, and listen only on this machine. */
     @Test
+    @Tag("extended")
     void theCommandsOfTheServiceAndTheContainerServeOneDatabase() throws Exception {
         String unit = Files.readString(directory.resolve(NAME).resolve("systemd/partita.service"));
         String container = Files.readString(Path.of("Dockerfile"));

@@ -64,7 +64,7 @@ class BoundsTest {
 
     @ParameterizedTest
     @MethodSource("nested")
-    @Tag("ci")
+    @Tag("extended")
     void aDeeperStatementIsRefused(String open, String inside, String close, int levels) {
         int times = StatementParser.MAX_DEPTH / levels + 1;
 

@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
 /** The same through a gateway, with a table prefix. */
-@Tag("ci")
+@Tag("extended")
 class PgjdbcAtGatewayTest extends PgjdbcAtServerTest {
     @Override
     Entrance entrance() throws SQLException {

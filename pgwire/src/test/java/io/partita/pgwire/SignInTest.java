@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Access keys, TLS and policies, at a server and at a gateway. No test leaves a secret in the log. */
 @Timeout(300)
+@Tag("ci")
 class SignInTest {
     private final SecureRandom random = new SecureRandom();
     private final KeyRecord admin = new KeyMaker(random).permanent(Instant.now());

@@ -15,9 +15,11 @@ import org.gaul.s3proxy.BlobStores;
 import org.gaul.s3proxy.S3Proxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The object store is S3Proxy, a server of the S3 protocol that runs in this JVM. */
+@Tag("extended")
 class LargeItemsTest {
     private static S3Proxy server;
     private static URI bucket;

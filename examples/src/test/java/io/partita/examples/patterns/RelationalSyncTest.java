@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Needs PostgreSQL, so only the profiles {@code ci} and {@code all} run it. */
 @Tag("postgresql")
+@Tag("extended")
 class RelationalSyncTest {
     private static final String ALL = "SELECT id, name, version, origin FROM customers WHERE NOT deleted ORDER BY id";
 

@@ -128,7 +128,7 @@ class AllJarIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void reachesEndpointsFromAJvmThatHasNothingElse(@TempDir Path directory) throws Exception {
         try (EndpointServer first = new EndpointServer(directory.resolve("first"), null);
                 EndpointServer second = new EndpointServer(directory.resolve("second"), null)) {
@@ -155,7 +155,7 @@ class AllJarIT {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void worksAfterOlderVersionsOfItsLibraries(@TempDir Path directory) throws Exception {
         String jars = MAVEN_JAR.resolveSibling("neighbours") + File.separator + "*" + File.pathSeparator + MAVEN_JAR;
         Path data = directory.resolve("data");

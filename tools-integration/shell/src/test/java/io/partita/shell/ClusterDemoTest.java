@@ -27,7 +27,7 @@ import picocli.CommandLine;
 
 /** {@code partita cluster demo} as a user starts it: three processes, one of which is killed while it is written to. */
 @Timeout(180)
-@Tag("ci")
+@Tag("extended")
 class ClusterDemoTest {
     private static final Pattern READY = Pattern.compile("Node ([a-z]) is ready \\(process ([0-9]+)\\)\\.");
     private static final Pattern URL = Pattern.compile("JDBC: +(jdbc:\\S+)");

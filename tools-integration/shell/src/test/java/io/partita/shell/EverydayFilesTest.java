@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Imports and exports files that invite a wrong guess, embedded and through a server. */
 @ParameterizedClass
 @MethodSource("ways")
+@Tag("ci")
 class EverydayFilesTest {
     private static final String USER = "{'PutRequest':{'Item':{'id':{'S':'u1'}}}}";
     private static final String ORDER = "{'PutRequest':{'Item':{'id':{'S':'o1'}}}}";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a copy of the script {@code partita} through a relative link in another directory. */
 @DisabledOnOs(OS.WINDOWS)
-@Tag("ci")
+@Tag("extended")
 class LauncherTest {
     @TempDir
     private Path directory;

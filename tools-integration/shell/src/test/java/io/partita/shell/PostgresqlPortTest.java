@@ -56,6 +56,7 @@ class PostgresqlPortTest {
     }
 
     @Test
+    @Tag("extended")
     void aGatewayBeforeAmazonJoinsItsTablesAndBoundsTheBill() throws Exception {
         try (AmazonImitation amazon = new AmazonImitation(table -> true, true);
                 Connection owner = DriverManager.getConnection(amazon.url());

@@ -46,6 +46,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void endsWithAnExitCodeThatSaysWhatHappened() throws Exception {
         Ended failed = run("SELECT FROM;\nSELECT 1;\n", "sql", "mem:");
         assertThat(failed.code()).isEqualTo(1);
@@ -62,6 +63,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void speaksUtf8WhateverTheLocaleSays() throws Exception {
         String database = "mem:";
         Path script = Files.writeString(directory.resolve("Jörg.sql"), "SELECT 'Köln, 東京' AS city;");
@@ -75,6 +77,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void changesNothingIfTheScriptIsNoUtf8() throws Exception {
         byte[] script = "CREATE TABLE towns (id STRING PARTITION KEY);\nSELECT 'Köln' AS town;".getBytes(ISO_8859_1);
         String database = directory.resolve("data").toString();
@@ -88,6 +91,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void continuesWithTheNextStatementOfTheCommandLine() throws Exception {
         Ended ended = run("", "sql", "--continue", "-e", "SELEC", "-e", "SELECT 42");
         assertThat(ended.code()).isEqualTo(1);
@@ -95,6 +99,7 @@ class ProcessTest {
     }
 
     @Test
+    @Tag("extended")
     void anExportThatCannotBeWrittenFails() throws Exception {
         Process export = new ProcessBuilder(command(
                         "export",

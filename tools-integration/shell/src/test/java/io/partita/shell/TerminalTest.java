@@ -50,6 +50,7 @@ class TerminalTest {
     }
 
     @Test
+    @Tag("extended")
     void throwsAwayALineAndLeavesByAKey() throws Exception {
         try (PseudoTerminal terminal = open()) {
             terminal.await(PROMPT);
@@ -71,6 +72,7 @@ class TerminalTest {
     }
 
     @Test
+    @Tag("extended")
     void remembersLinesUntilTheNextTime() throws Exception {
         try (PseudoTerminal terminal = open()) {
             terminal.await(PROMPT);

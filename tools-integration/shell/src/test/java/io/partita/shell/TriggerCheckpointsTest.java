@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a trigger continues, and what it reports as lost, while the shards of Amazon come and go. */
-@Tag("ci")
+@Tag("extended")
 final class TriggerCheckpointsTest {
     private static final Pattern NUMBER = Pattern.compile("\"SequenceNumber\":\"([0-9]+)\"");
 

@@ -10,11 +10,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What emptying a server leaves, as a connection sees it that stays open like that of a pool. */
+@Tag("ci")
 class PartitaTestServerTest {
     private static final String SCHEMA = """
             CREATE TYPE size AS ENUM ('small', 'large');

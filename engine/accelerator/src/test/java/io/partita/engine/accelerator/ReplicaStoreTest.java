@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract through a replica, whose writes go to the primary as messages. */
-@Tag("ci")
+@Tag("extended")
 final class ReplicaStoreTest extends ItemStoreContract {
     @TempDir
     private static Path directory;

@@ -5,8 +5,10 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.contract.ItemStoreContract;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import org.junit.jupiter.api.Tag;
 
 /** The contract, through a cache. */
+@Tag("ci")
 final class CachedStoreTest extends ItemStoreContract {
     @Override
     protected ItemStore open() {

@@ -10,9 +10,11 @@ import io.partita.engine.api.network.HostAndPort;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class MembershipTest {
     @TempDir
     private Path directory;

@@ -53,6 +53,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -61,6 +62,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What users of global tables see. The simulation has the faults of clusters. */
 @Timeout(120)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("ci")
 final class GlobalTablesTest {
     private static final String TABLE = "items";
 

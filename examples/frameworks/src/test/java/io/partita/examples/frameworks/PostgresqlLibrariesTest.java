@@ -27,12 +27,14 @@ import org.jobrunr.scheduling.JobRequestScheduler;
 import org.jobrunr.storage.StorageProvider;
 import org.jobrunr.storage.sql.common.SqlStorageProviderFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Libraries that choose their SQL by the database, and are told nothing but a URL with the dialect postgresql. */
 @Timeout(300)
+@Tag("older-mybatis")
 public class PostgresqlLibrariesTest extends SharedDatabase {
     private static final String PROCESS = "approval.bpmn20.xml";
 
@@ -48,6 +50,7 @@ public class PostgresqlLibrariesTest extends SharedDatabase {
     }
 
     @Test
+    @Tag("extended")
     void flowableContinuesAProcessAfterItsSecondStart() {
         var first = flowable();
         first.getRepositoryService()
@@ -86,6 +89,7 @@ public class PostgresqlLibrariesTest extends SharedDatabase {
     }
 
     @Test
+    @Tag("extended")
     void camundaContinuesAProcessAfterItsSecondStart() {
         var first = camunda();
         first.getRepositoryService()
@@ -138,6 +142,7 @@ public class PostgresqlLibrariesTest extends SharedDatabase {
     }
 
     @Test
+    @Tag("extended")
     void jobRunrRunsAJobAfterItsSecondStart() throws InterruptedException {
         JobRequestScheduler scheduler = JobRunr.configure()
                 .useStorageProvider(SqlStorageProviderFactory.using(pool))

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -218,7 +218,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void ofAServerWithAUser() throws Exception {
         Released.unpack("server.tgz", directory);
         try (PartitaProcess server =
@@ -241,7 +241,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void ofAClusterOfThreeNodes() throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.start();
@@ -264,11 +264,7 @@ class DataDirectoryTest {
 
     /** Its data is still in the write-ahead log. The keys were made for this test alone. */
     @ParameterizedTest(name = "{0}")
-    @CsvSource({
-        "0.2.0, PTKA2QCUPA5BC2T7YPGP, QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw",
-        "0.3.0, PTKAGQDZEX3RVQUPDYPR, GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E",
-        "0.4.0, PTKAI2CZ3KR6UUME3MUP, V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"
-    })
+    @MethodSource("releasesOfServers")
     @Tag("ci")
     void ofAServerGivesTheAnswersOfItsRelease(String release, String key, String secret) throws Exception {
         Released.unpack(release + "/server.tgz", directory);
@@ -280,8 +276,8 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @MethodSource("releasesOfClusters")
-    @Tag("ci")
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    @Tag("extended")
     void ofAClusterGivesTheAnswersOfItsRelease(String release) throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
             cluster.startAt(release + "/cluster.tgz", List.of(8223, 8226, 8229));
@@ -289,8 +285,12 @@ class DataDirectoryTest {
         }
     }
 
-    static Stream<String> releasesOfClusters() {
-        return Stream.of("0.4.0", "0.3.0", "0.2.0").limit(Level.pick(1, Integer.MAX_VALUE));
+    static Stream<Arguments> releasesOfServers() {
+        return Stream.of(
+                        Arguments.of("0.4.0", "PTKAI2CZ3KR6UUME3MUP", "V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"),
+                        Arguments.of("0.3.0", "PTKAGQDZEX3RVQUPDYPR", "GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E"),
+                        Arguments.of("0.2.0", "PTKA2QCUPA5BC2T7YPGP", "QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw"))
+                .limit(Level.pick(1, Integer.MAX_VALUE));
     }
 
     private static void checkAnswers(String release, String url, Map<String, String> credentials) throws Exception {

@@ -38,6 +38,7 @@ class KilledConversionTest {
     /** The table pets has a stream, so its indexes are built in place. The other tables are copied. */
     @ParameterizedTest
     @CsvSource({"0.2.0, accounts", "0.3.0, doses pets"})
+    @Tag("extended")
     void ofLaterReleases(String release, String tables) throws Exception {
         try (Connection connection = convertedAfterKills(release + "/file.tgz", tables.split(" "))) {
             ReleasedAnswers.check(release + "/answers.txt", connection);

@@ -14,9 +14,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The classes, packages and folders that the pages about the architecture cite exist. */
+@Tag("ci")
 class CitedNamesTest {
     private static final Path ROOT = Repository.root();
     private static final Pattern CITED = Pattern.compile("`([^`\\n]+)`");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.shell.PartitaCommand;
 import io.partita.tck.architecture.Repository;
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ class ShellExamplesTest {
     private Path folder;
 
     static Stream<Page> pages() {
-        Pattern wanted = Pattern.compile(System.getProperty("manual.page", ""));
+        Pattern wanted =
+                Pattern.compile(System.getProperty("manual.page", Level.CURRENT == Level.ALL ? "" : "README|tutorial"));
         return Page.all().stream()
                 .filter(page -> wanted.matcher(page.toString()).find())
                 .filter(page -> page.examples().stream().anyMatch(ShellExample::isShell));

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, on a cluster of three nodes, seen from one that does not lead, with tables in sixteen pieces. */
 @Tag("cluster")
+@Tag("extended")
 class ClusterStoreTest extends ItemStoreContract {
     @TempDir
     static Path directory;

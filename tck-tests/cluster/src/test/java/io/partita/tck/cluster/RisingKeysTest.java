@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Rising ids in an ordered table on three nodes. {@code -Drising.ids=1000000} runs it at full size. */
 @Tag("cluster")
+@Tag("extended")
 class RisingKeysTest {
     private static final int IDS = Integer.getInteger("rising.ids", 8_000);
     private static final int BATCH = 1_000;

@@ -2,7 +2,6 @@ package io.partita.faults.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.tck.fixtures.Level;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,8 +15,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The process that leads is killed again and again; how long nobody's write is acknowledged is printed. */
 @Tag("cluster")
+@Tag("extended")
 class FailoverTest {
-    private static final int KILLS = Integer.getInteger("processes.kills", Level.pick(3, 20));
+    private static final int KILLS = Integer.getInteger("processes.kills", 20);
     private static final int CLIENTS = 4;
     private static final int WARM_UP = 200;
     private static final long SETTLE_NANOS = 1_500_000_000;

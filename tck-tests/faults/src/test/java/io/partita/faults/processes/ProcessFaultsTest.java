@@ -124,7 +124,7 @@ class ProcessFaultsTest {
             throws Exception {
         long start = System.nanoTime();
         List<Fault> order = new ArrayList<>();
-        for (int done = 0; done < possible.size() || System.nanoTime() - start < TIME.toNanos() / 2; done++) {
+        while (System.nanoTime() - start < TIME.toNanos() / 2) {
             if (order.isEmpty()) {
                 // Each once, before any of them twice.
                 order.addAll(possible);

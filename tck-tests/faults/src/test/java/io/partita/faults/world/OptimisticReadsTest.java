@@ -45,6 +45,7 @@ final class OptimisticReadsTest {
     }
 
     @Test
+    @Tag("extended")
     void aCrowdOfReadersSeesStatesOfItsTime() {
         Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("chain.seeds", 2)))
                 .forEach(seed -> assertThat(ChainWorld.live(seed, Defect.NONE, 8))

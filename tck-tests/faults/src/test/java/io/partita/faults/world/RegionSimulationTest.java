@@ -45,6 +45,7 @@ final class RegionSimulationTest {
     }
 
     @Test
+    @Tag("extended")
     void aDroppedTombstoneIsFound() {
         assertThatThrownBy(() -> RegionWorld.live(
                         1, changing((request, states) -> states.filter(state -> state.item() != null))))
@@ -53,6 +54,7 @@ final class RegionSimulationTest {
 
     /** A region that takes a change for its own sends it on. */
     @Test
+    @Tag("extended")
     void anEchoIsFound() {
         assertThatThrownBy(() -> RegionWorld.live(
                         1,

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which nothing is wrong but what must be expected. */
-@Tag("scaled")
 final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
@@ -21,6 +20,7 @@ final class SimulationTest {
     static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(10, 80, 500));
 
     @Test
+    @Tag("scaled")
     void everySeedIsAsItMustBe() {
         if (Seeds.isReplay()) {
             World.Summary summary = World.live(Seeds.one(), Defect.NONE);
@@ -69,7 +69,7 @@ final class SimulationTest {
 
     @Test
     void aSeedIsTheSameWorldEveryTime() {
-        for (long seed = 1; seed <= Level.pick(1, 5, 5); seed++) {
+        for (long seed = 1; seed <= Level.pick(1, 5); seed++) {
             World.Summary once = World.live(seed, Defect.NONE);
             World.Summary again = World.live(seed, Defect.NONE);
             assertThat(again.trace().digest())

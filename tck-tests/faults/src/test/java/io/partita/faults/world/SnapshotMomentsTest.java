@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Snapshots beside writers that never rest: what they show, and what they cost beside their rivals. */
-@Tag("ci")
+@Tag("extended")
 final class SnapshotMomentsTest {
     private static final int MOST_SEEDS = 200;
 

@@ -69,12 +69,13 @@ class ConformanceTest {
     }
 
     @TestFactory
+    @Tag("extended")
     Stream<DynamicTest> onADirectory() throws SQLException {
         return all("jdbc:partita:file:" + directory.resolve("data"));
     }
 
     @TestFactory
-    @Tag("ci")
+    @Tag("extended")
     Stream<DynamicTest> throughAServer() throws Exception {
         return all(serve() + "?execution=driver");
     }

@@ -7,11 +7,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.tck.fixtures.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** Browsing, editing, moving and watching items. */
+@Tag("extended")
 final class DataViewTest {
 
     private static final String DIGITS = "12345678901234567890123456789012345678";

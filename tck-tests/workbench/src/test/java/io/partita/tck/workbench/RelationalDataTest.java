@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.openqa.selenium.Keys;
 
 /** The view Data on a relational schema. */
+@Tag("extended")
 final class RelationalDataTest {
 
     @RegisterExtension

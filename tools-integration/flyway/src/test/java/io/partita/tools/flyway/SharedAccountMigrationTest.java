@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Flyway at an imitation of Amazon, beside the table of another application. */
 @Timeout(90)
-@Tag("ci")
+@Tag("extended")
 class SharedAccountMigrationTest {
     private static Flyway flyway(String url, Path scripts) {
         return Flyway.configure()

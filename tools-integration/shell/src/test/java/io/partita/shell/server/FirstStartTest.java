@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server that starts for the first time, with its output in a pipe, as under a service manager. */
 @Timeout(120)
-@Tag("ci")
+@Tag("extended")
 class FirstStartTest {
     private static final Pattern KEY =
             Pattern.compile("export AWS_ACCESS_KEY_ID=(\\S+)\nexport AWS_SECRET_ACCESS_KEY=(\\S+)\n");

@@ -41,7 +41,7 @@ import picocli.CommandLine;
 /** The SQL of global tables, on two servers in this process. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("ci")
+@Tag("extended")
 class GlobalTablesOverHttpTest {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private Connection us;

@@ -74,6 +74,7 @@ class ServerCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void metricsAndTheLogCountRequestsAndTellNothingElse() throws Exception {
         assertThat(server.management("/health").body()).isEqualTo("ok\n");
         assertThat(server.management("/ready").body()).isEqualTo("ready\n");
@@ -118,6 +119,7 @@ class ServerCommandTest {
     }
 
     @Test
+    @Tag("extended")
     void managementAnswersOnlyWhatItHas() throws Exception {
         assertThat(server.management("/").statusCode()).isEqualTo(404);
         assertThat(server.management("/metrics?x=1").statusCode()).isEqualTo(404);

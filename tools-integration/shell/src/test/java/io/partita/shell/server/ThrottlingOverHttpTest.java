@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What clients and operators see of {@code partita server --throttle}. */
 @Timeout(120)
-@Tag("ci")
+@Tag("extended")
 class ThrottlingOverHttpTest {
     private static final String TABLE = "arn:aws:dynamodb:us-east-1:000000000000:table/";
     private static final String ONE_UNIT =

@@ -30,6 +30,7 @@ final class SplitsTest {
     }
 
     @Test
+    @Tag("extended")
     void inTwoSets() throws Exception {
         run(List.of(OrderedStores.inMemory(), OrderedStores.inMemory(), OrderedStores.inMemory()));
     }

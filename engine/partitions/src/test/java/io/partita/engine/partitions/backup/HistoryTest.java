@@ -61,7 +61,7 @@ final class HistoryTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void aRestoreHasTheWritesUpToItsTimeAndNoOthers() {
         RandomGenerator random = new SplittableRandom(Seeds.orElse(1));
         NavigableMap<Instant, Set<Item>> states = new TreeMap<>();
@@ -151,7 +151,7 @@ final class HistoryTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void filesGoWhenTheWindowHasLeftThem() {
         keep(2);
         Map<Instant, Item> written = new TreeMap<>();

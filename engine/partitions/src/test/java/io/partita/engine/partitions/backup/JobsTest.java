@@ -124,7 +124,7 @@ final class JobsTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void aTableIsNotSeenInPartAndItsRestoreGoesOnAfterARestart() {
         BackupId id = backUp();
         CountDownLatch gate = hold(MemoryObjects.Step.GET);

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Kills a process that writes, again and again, and looks at what it leaves: every acknowledged write, no write in
  * part, and indexes that agree with the table. {@code -Dpartita.crash.rounds=} sets how often.
  */
+@Tag("ci")
 final class CrashTest {
     private static final int ROUNDS = Integer.getInteger("partita.crash.rounds", Level.pick(3, 12));
     private static final long VERSIONS_A_ROUND = 1_000_000;

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract, on disk, with tables in five pieces. */
-@Tag("ci")
+@Tag("extended")
 final class PartitionedOnDiskStoreTest extends ItemStoreContract {
     @TempDir
     static Path directory;

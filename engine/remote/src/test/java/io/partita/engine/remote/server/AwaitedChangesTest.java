@@ -19,12 +19,14 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes that Amazon accepts at once, and completes or gives up later. The client does not pause between its looks. */
+@Tag("ci")
 final class AwaitedChangesTest {
     private static final TableUpdate ADD = new TableUpdate.AddReplica("things", "eu-west-1");
 

@@ -9,10 +9,12 @@ import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.remote.difference.KnownDifferences;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The contract over the driver's own connections, with compact answers. */
 @ExtendWith(KnownDifferences.class)
+@Tag("ci")
 final class DirectStoreTest extends ItemStoreContract {
     private final RunningServer server =
             new RunningServer(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory()));

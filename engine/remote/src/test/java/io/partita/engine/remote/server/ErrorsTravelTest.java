@@ -41,10 +41,12 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every failure of a store is the same failure on the other side of HTTP. */
+@Tag("ci")
 final class ErrorsTravelTest {
 
     /** Has one table, and fails whatever is done to its items in one way. */

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(KnownDifferences.class)
-@Tag("ci")
+@Tag("extended")
 final class PartitaServerStoreTest extends ItemStoreContract {
     private final RunningServer server =
             new RunningServer(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory()));

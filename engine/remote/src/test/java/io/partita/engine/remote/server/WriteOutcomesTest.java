@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ import software.amazon.awssdk.services.dynamodb.model.DynamoDbException;
 
 /** Every fault and every error of the service, against every kind of write. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 final class WriteOutcomesTest {
     private static final WriteRequest PUT = put("things");
     private static final WriteRequest ADD = new WriteRequest.UpdateItem(

@@ -30,10 +30,12 @@ import java.time.InstantSource;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Signed requests over a real connection to a real server. */
+@Tag("ci")
 class SignedAuthenticationTest {
     private static final String POLICY = """
             {"Version": "2012-10-17", "Statement": [

@@ -27,9 +27,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files as people and other programs write them. An outcome is the key of an item, a bad item, or the end of what can be parsed. */
+@Tag("ci")
 final class ItemFileTest {
     private static final String LINE = "{\"Item\":{\"id\":{\"N\":\"%s\"}}}\n";
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cached range shows what the database shows in the same state, whatever was committed meanwhile. */
+@Tag("ci")
 class RangeCacheTest {
     private static final int KEYS = 1_500;
 
@@ -96,7 +97,7 @@ class RangeCacheTest {
 
     @ParameterizedTest
     @ValueSource(longs = {200_000, 10_000_000})
-    @Tag("ci")
+    @Tag("extended")
     void shortRangesKeepTheirEntries(long cacheBytes) {
         try (RocksStore store = open(cacheBytes)) {
             fill(store, 0);
@@ -119,7 +120,7 @@ class RangeCacheTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 200_000, 10_000_000})
-    @Tag("ci")
+    @Tag("extended")
     void lazyWalksShowTheirStatesInBothDirections(long cacheBytes) {
         try (RocksStore store = open(cacheBytes)) {
             fill(store, 0);

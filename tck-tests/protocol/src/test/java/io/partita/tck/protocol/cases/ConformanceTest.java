@@ -43,7 +43,7 @@ class ConformanceTest {
     }
 
     @TestFactory
-    @Tag("ci")
+    @Tag("extended")
     Stream<DynamicNode> byTheSdk() throws IOException {
         return Stream.concat(
                 files().stream()

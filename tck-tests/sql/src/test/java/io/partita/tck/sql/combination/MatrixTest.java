@@ -34,6 +34,7 @@ class MatrixTest {
             new Way(Store.SERVER, PREFIX),
             new Way(Store.SESSION, PREFIX));
     private static final boolean DUMPS_EACH_CELL = Boolean.getBoolean("matrix.dumps");
+    private static final int CI_TURNS = 3;
     private static final String ALL_BUT = "all but ";
     private static final String ROWS =
             "INSERT INTO $t (k, part, name, n) VALUES (1, 1, 'ann', 10), (2, 1, 'bob', 20), (3, 2, 'cy', 30)";
@@ -84,11 +85,14 @@ class MatrixTest {
                 .filter(cell -> CHOSEN.matcher(cell.getDisplayName()).find());
     }
 
-    /** Each row has one sample, which mvn verify runs in all ways. CI runs the other cells embedded and in one more way. */
+    /** Each row has one sample, which mvn verify runs in all ways. CI runs some of the other cells embedded and in one more way. */
     private static List<Way> ways(int turn, boolean isSample) {
         return switch (CHOSEN.pattern().isEmpty() ? Level.CURRENT : Level.ALL) {
             case VERIFY -> isSample ? WAYS : List.of();
-            case CI -> isSample ? List.of() : List.of(WAYS.get(0), WAYS.get(1 + turn % (WAYS.size() - 1)));
+            case CI ->
+                isSample || turn % CI_TURNS != 0
+                        ? List.of()
+                        : List.of(WAYS.get(0), WAYS.get(1 + turn % (WAYS.size() - 1)));
             case ALL -> WAYS;
         };
     }

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One moment as a local time and as an instant, in ways that golden files cannot show. */
+@Tag("ci")
 class EqualTimesTest {
     private static final String COLUMNS = "CREATE TABLE marks (n INT, k INT DEFAULT 1, j INT DEFAULT 1, at TIMESTAMP";
     private static final String LOCAL = "INSERT INTO marks (n, at) VALUES (1, '2024-06-01 12:00')";
@@ -60,7 +61,7 @@ class EqualTimesTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void theChecksOfOtherKindsTakeNoRoomFromRows() throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {

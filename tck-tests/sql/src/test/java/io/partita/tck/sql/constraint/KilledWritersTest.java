@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Concurrent writers that are killed leave no duplicate, no orphan and no half of a change. */
 @Timeout(240)
-@Tag("ci")
+@Tag("extended")
 class KilledWritersTest {
     private static final int KILLS = Integer.getInteger("constraint.kills", 2);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 /** As {@link PostgreSqlTest}, in the dialect {@code postgresql}. Values must have PostgreSQL's very text, and refusals its SQLSTATE, but for a {@link DialectDifference}. */
 @Tag("postgresql")
 class PostgreSqlDialectTest {
-    private static final long SEEDS = Long.getLong("differential.seeds", Level.pick(5, 20));
+    private static final long SEEDS = Long.getLong("differential.seeds", Level.pick(2, 20));
     private static final int EACH = Integer.getInteger("differential.queries", 100);
 
     private static PostgreSql server;

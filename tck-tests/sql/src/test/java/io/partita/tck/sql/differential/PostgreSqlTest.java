@@ -33,6 +33,6 @@ class PostgreSqlTest {
 
     @TestFactory
     Stream<DynamicTest> seeds() {
-        return statements.tests(Long.getLong("differential.seeds", Level.pick(12, 200)));
+        return statements.tests(Long.getLong("differential.seeds", Level.pick(4, 200)));
     }
 }

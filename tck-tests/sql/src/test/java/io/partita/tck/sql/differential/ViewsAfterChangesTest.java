@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A view gives the same rows before and after its tables get other names. */
-@Tag("ci")
+@Tag("extended")
 class ViewsAfterChangesTest {
     private static final List<String> SHOP = List.of(
             "CREATE TABLE goods (id INT PRIMARY KEY, price INT, cents INT, day DATE, tags LIST, doc MAP, INDEX by_cents (cents)) WITH (stream = 'new')",
@@ -141,7 +141,6 @@ class ViewsAfterChangesTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @Tag("ci")
     void randomViewsKeepTheirRowsWhenColumnsSwapNames(long seed) throws SQLException {
         Choices choices = Choices.of(seed);
         Reference kinds = new H2();

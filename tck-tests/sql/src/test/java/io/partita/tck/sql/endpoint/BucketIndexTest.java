@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Indexes of buckets at an imitation of Amazon. */
+@Tag("extended")
 class BucketIndexTest {
     private final AmazonImitation amazon = new AmazonImitation(table -> true, false);
     private Connection connection;
@@ -52,7 +53,6 @@ class BucketIndexTest {
         TIMESTAMPTZ | '2026-01-01 00:00:00Z'; '2026-01-01 00:00:00.5Z'; '2026-01-01 08:00:00'; '2026-01-01 10:00:00'
         TIMESTAMP | '2026-01-01 00:00:00Z'; '2026-01-01 09:00:00'; '2026-01-01 08:00:00.123'; '2026-01-02 10:00:00'
         """)
-    @Tag("ci")
     void randomRangesGiveTheRowsOfAScan(String type, String literals) throws SQLException {
         Random random = new Random(Seeds.orElse(type.hashCode()));
         String[] values = literals.replace(" + ", " || ").split("; ");

@@ -22,11 +22,13 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Calls that the endpoint never answers. Only their limit can end them before the test's own time-out. */
+@Tag("ci")
 final class HangingCallsTest extends DoctoredDatabase {
     private static final List<String> KINDS = List.of("//", "dynamodb://");
     private static final String READ = "SELECT n FROM things WHERE k = 'a'";

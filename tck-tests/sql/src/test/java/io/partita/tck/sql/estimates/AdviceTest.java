@@ -62,7 +62,7 @@ class AdviceTest {
 
     /** A change of a table waits seconds there, so the cases run side by side. */
     @Test
-    @Tag("ci")
+    @Tag("extended")
     void atAmazon() throws InterruptedException, ExecutionException {
         List<Callable<String>> cases = CASES.lines()
                 .map(line -> line.split(" *\\| ", 2))

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
  * The total of EXPLAIN beside what a statement costs, on skewed data. Half of the cities are in one country, and one customer has
  * half of the orders. The script ends with reads that wait for each index, so the figures are the same in every run.
  */
+@Tag("ci")
 class EstimatesTest {
     private static final String URL = "jdbc:partita:mem:estimates";
     private static final String JOIN =

@@ -100,6 +100,7 @@ class GateTest {
 
     @Test
     @Tag("cluster")
+    @Tag("extended")
     void inACluster(@TempDir Path directory) throws Exception {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try (Clients nodes = new Clients(cluster.open())) {

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rights on guards follow from those on their table. */
-@Tag("ci")
+@Tag("extended")
 class GuardPoliciesTest {
     private static final String WILDCARD = allow("'dynamodb:*'", "partita_guards_*", "");
     private static final String DESCRIBE = allow("'dynamodb:DescribeTable','dynamodb:ListTagsOfResource'", "*", "");

@@ -47,6 +47,7 @@ class MixedHistoriesTest {
 
     @Test
     @Tag("cluster")
+    @Tag("extended")
     void inACluster(@TempDir Path directory) throws Exception {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try {

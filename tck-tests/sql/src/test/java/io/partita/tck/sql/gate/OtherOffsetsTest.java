@@ -14,10 +14,12 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A client of the protocol writes 09:30 UTC with an offset, between two times that SQL has written. */
+@Tag("ci")
 class OtherOffsetsTest {
     private static final String ALL = "SELECT id FROM events WHERE at > '2024-04-01' ORDER BY at";
     private static final String NARROW =

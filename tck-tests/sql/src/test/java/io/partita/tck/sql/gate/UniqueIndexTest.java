@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In one process, the entry of an index is the only record of a unique value. */
-@Tag("ci")
+@Tag("extended")
 class UniqueIndexTest {
     private static final String TAKEN = "!23505";
     private static final String USERS =

@@ -106,6 +106,7 @@ class UniqueLookupTest {
 
     @Test
     @Tag("cluster")
+    @Tag("extended")
     void statementsInACluster(@TempDir Path directory) throws Exception {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try (Clients at = new Clients(cluster.open())) {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** What the reads of an application cost on three nodes, in messages, log entries and paused writes. */
 @Tag("cluster")
 @Execution(ExecutionMode.SAME_THREAD)
+@Tag("extended")
 class ClusterReadsTest {
     private static final String BY_MAIL = "SELECT id FROM buyers WHERE mail = 'm7'";
     private static final String BY_BUYER = "SELECT id, placed FROM sales WHERE buyer = 7";

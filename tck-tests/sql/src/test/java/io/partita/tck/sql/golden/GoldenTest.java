@@ -29,7 +29,7 @@ class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden");
     private static final List<Integer> CLUSTER_PARTITIONS = List.of(1, 16);
     /** In CI, one file in so many runs on a cluster, where it takes twenty times as long as in memory. */
-    private static final int CLUSTER_TURNS = 10;
+    private static final int CLUSTER_TURNS = 20;
 
     /** UTC, and zones west and east of it, where a moment may belong to another day. */
     private static final List<String> ZONES = List.of("UTC", "America/Los_Angeles", "Asia/Kolkata");
@@ -39,7 +39,7 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Beside its run in memory, a file runs in one of these ways in mvn verify, and in another in CI. */
+    /** Beside its run in memory, a file runs in one of these ways in mvn verify. */
     private enum Way {
         ON_DISK,
         LITTLE_MEMORY,
@@ -57,7 +57,6 @@ class GoldenTest {
     }
 
     @TestFactory
-    @Tag("scaled")
     List<DynamicContainer> onDisk() throws IOException {
         return compared(
                 turn(Way.ON_DISK),
@@ -69,7 +68,6 @@ class GoldenTest {
 
     /** Sorts, groups, joins and windows go on in temporary files after a few rows. */
     @TestFactory
-    @Tag("scaled")
     List<DynamicContainer> withLittleMemory() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-little-memory.txt"));
         return compared(
@@ -79,7 +77,6 @@ class GoldenTest {
 
     /** The driver computes what the engine otherwise would, as it does at other endpoints. */
     @TestFactory
-    @Tag("scaled")
     List<DynamicContainer> withoutPushDown() throws IOException {
         return compared(
                 turn(Way.NO_PUSH_DOWN),
@@ -117,14 +114,12 @@ class GoldenTest {
     }
 
     @TestFactory
-    @Tag("scaled")
     List<DynamicContainer> overHttp() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
         return compared(turn(Way.HTTP), file -> new GoldenFile(file, new ServerHome(), differences));
     }
 
     @TestFactory
-    @Tag("scaled")
     List<DynamicContainer> inSessions() throws IOException {
         Differences differences = Differences.in(Path.of("src/test/resources/differences-server.txt"));
         return compared(turn(Way.SESSION), file -> new GoldenFile(file, new ServerHome().withSessions(), differences));
@@ -205,8 +200,7 @@ class GoldenTest {
     }
 
     private static List<Path> turn(Way way) throws IOException {
-        int shift = Level.CURRENT == Level.CI ? 2 : 0;
-        return turn(i -> Way.values()[(i + shift) % Way.values().length] == way);
+        return turn(i -> Way.values()[i % Way.values().length] == way);
     }
 
     /** The files at some positions. At the level all, and if files are named, none is left out. */

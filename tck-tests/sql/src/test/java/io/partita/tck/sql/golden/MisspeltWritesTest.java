@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Misspells the names in the writes of the golden files, one at a time. */
-@Tag("ci")
+@Tag("extended")
 class MisspeltWritesTest {
     private static final Pattern WRITE = Pattern.compile("(?:UPDATE|DELETE FROM|\\w+ INTO) (\\w+)");
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connections that work on the same rows: embedded, through a server, and in a cluster. */
+@Tag("ci")
 class RacesTest {
     private static final int CONNECTIONS = 4;
 

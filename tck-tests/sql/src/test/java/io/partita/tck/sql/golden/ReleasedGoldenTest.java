@@ -61,7 +61,7 @@ class ReleasedGoldenTest {
             case "schema" -> scenario.define(block);
             case "data" -> scenario.load(block);
             default -> {
-                Answer answer = scenario.ask(block, block.statement());
+                Answer answer = scenario.execute(block);
                 observer.accept(answer);
                 assertThat(Report.essence(block.with(Report.of(block, answer))))
                         .as(

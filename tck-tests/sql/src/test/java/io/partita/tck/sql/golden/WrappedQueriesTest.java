@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wraps each query of the golden files in a derived table, a common table, or a UNION ALL with an empty branch. */
-@Tag("ci")
+@Tag("extended")
 class WrappedQueriesTest {
     private static final Pattern HINTS = Pattern.compile("^SELECT (/\\*\\+.*?\\*/)");
 

@@ -6,14 +6,11 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
-import io.partita.tck.fixtures.Level;
-import io.partita.tck.fixtures.Seeds;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +22,7 @@ import org.junit.jupiter.api.TestFactory;
  * Pauses each kind of change at each of its steps until another client, whose clock is wrong, has taken it over and gone on. Both
  * clients must get the answers of some serial order, as an embedded database gives them.
  */
-@Tag("ci")
+@Tag("extended")
 class PausedChangesTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE owners (id INT PRIMARY KEY)",
@@ -96,10 +93,8 @@ class PausedChangesTest {
             new Change("TRUNCATE pets", READ, INSERT, READ),
             new Change("DROP TABLE pets", UPDATE, SCHEMA.get(2), INSERT));
 
-    /** The level all leaves nothing out. Below it, the seed chooses a sample. */
     @TestFactory
     Stream<DynamicTest> atEachStep() {
-        Random random = new Random(Seeds.one());
         return CHANGES.stream().flatMap(change -> {
             List<History> serial = IntStream.rangeClosed(0, change.meanwhile().size())
                     .mapToObj(position -> serial(change, position))
@@ -110,10 +105,9 @@ class PausedChangesTest {
                             || change.sql().equals(NEW_KEY))
                     .filter(kind -> kind == World.Kind.SERVER || !change.setUp().contains(UNINDEXED))
                     .map(kind -> dynamicTest(kind + ": " + change.sql(), () -> {
-                        int stride = Level.pick(kind == World.Kind.SERVER ? 16 : 64, 1);
-                        int step = random.nextInt(stride);
+                        int step = 0;
                         while (pauseAt(kind, change, step, serial)) {
-                            step += stride;
+                            step++;
                         }
                     }));
         });

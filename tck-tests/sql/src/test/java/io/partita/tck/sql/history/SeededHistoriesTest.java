@@ -85,6 +85,7 @@ class SeededHistoriesTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DOUBLE_RUN", "LOST_WRITE"})
+    @Tag("extended")
     void aPlantedDefectIsFound(Defect defect) {
         assertThatThrownBy(() -> {
                     for (long seed = 1; seed <= 100; seed++) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tables of several segments give the same rows, warnings and errors wherever their pages are reduced. */
+@Tag("ci")
 class PushDownTest {
     private static final List<String> SCHEMA = List.of(
             "CREATE TABLE shops (id INT PRIMARY KEY, city VARCHAR(9), chain INT)",

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A condition that converts its operands finds the same rows in the store as in the planner. */
-@Tag("ci")
+@Tag("extended")
 class PushedConversionsTest {
     private static final List<String> VALUES = List.of(
             "0",

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ranges and orders give the rows of a table without keys. {@code -Dranges.seeds=500} tries more tables. */
-@Tag("ci")
+@Tag("extended")
 class RandomRangesTest {
     private static final int QUERIES = 40;
     private static final int WRITES = 4;

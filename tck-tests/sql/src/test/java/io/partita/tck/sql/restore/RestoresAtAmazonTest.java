@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Amazon's backups have no schema records, so the driver carries them. */
-@Tag("ci")
+@Tag("extended")
 class RestoresAtAmazonTest {
     private static final String SEATS = """
             CREATE TABLE seats (hall INT, line INT, seat INT, code TEXT UNIQUE, num SERIAL, PRIMARY KEY (hall, line, seat))

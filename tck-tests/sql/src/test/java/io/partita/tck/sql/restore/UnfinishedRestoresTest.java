@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores that no statement finishes, and backups of tables that a statement has not finished with. */
-@Tag("ci")
+@Tag("extended")
 class UnfinishedRestoresTest {
     private final DoctoredEndpoint server = new DoctoredEndpoint();
     private final Backups backups = server.store().backups();

@@ -51,6 +51,7 @@ class SchedulesTest {
 
     @Test
     @Tag("cluster")
+    @Tag("extended")
     void inACluster(@TempDir Path directory) throws Exception {
         ClusterHome cluster = new ClusterHome(directory, 4);
         try {
@@ -63,6 +64,7 @@ class SchedulesTest {
     /** So the rules are those of PostgreSQL. A statement that would wait for a lock fails there instead. */
     @Test
     @Tag("postgresql")
+    @Tag("extended")
     void postgreSqlKeepsTheSameRules() throws Exception {
         try (PostgreSqlServer server = PostgreSqlServer.start()) {
             Connector database = () -> server.connect("options=-c%20lock_timeout=5");

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A server in a process with a heap of 512 MB. */
 @Timeout(600)
-@Tag("ci")
+@Tag("extended")
 class SessionProcessTest {
     private static final String LOOKUP = "SELECT id FROM wide WHERE id = 7";
 
@@ -46,7 +46,6 @@ class SessionProcessTest {
     }
 
     @Test
-    @Tag("extended")
     void aThousandSessionsWorkBesideGreedyOnes(@TempDir Path directory) throws Exception {
         Path log = directory.resolve("log");
         try (ServingProcess server =

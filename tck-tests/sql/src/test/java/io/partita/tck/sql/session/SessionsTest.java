@@ -50,6 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
+@Tag("ci")
 class SessionsTest {
     private static final String NUMBERS =
             "WITH RECURSIVE r(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM r WHERE i < 3000) ";
@@ -200,7 +201,6 @@ class SessionsTest {
     }
 
     @Test
-    @Tag("ci")
     void aReadGoesOnAtAnotherNodeAndReturnsLater() throws Exception {
         Relay second = closing(new Relay(serve(10).address().getPort()));
         Connection moving = connect("server", relay.port(), second.port());
@@ -216,7 +216,7 @@ class SessionsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"silenceTimeout=4", "silenceTimeout=3600&requestTimeout=6"})
-    @Tag("ci")
+    @Tag("extended")
     void aFrozenSessionIsLeft(String limits) throws Exception {
         Connection impatient = closing(DriverManager.getConnection(
                 "jdbc:partita://127.0.0.1:" + relay.port() + "?execution=server&" + limits));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
  * All 22 queries; how long each took is printed. {@code -Dtpch.scale=0.1} takes more data, of which 1 is the standard's
  * smallest, a gigabyte; {@code -Dtpch.runs=5} runs each query as often and shows the fastest.
  */
-@Tag("ci")
+@Tag("extended")
 class TpchTest {
     private static final double SCALE = Double.parseDouble(System.getProperty("tpch.scale", "0.01"));
     private static final int RUNS = Integer.getInteger("tpch.runs", 1);

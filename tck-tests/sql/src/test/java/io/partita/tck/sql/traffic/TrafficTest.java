@@ -17,12 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What statements cost through a server, as {@code traffic.txt} has it. {@code -Dtraffic.record=true} writes the file
  * instead: review the difference before you keep it.
  */
+@Tag("ci")
 class TrafficTest {
 
     /** Ids and times in requests differ in length from run to run. */
