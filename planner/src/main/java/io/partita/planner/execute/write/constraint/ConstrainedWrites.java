@@ -85,13 +85,26 @@ public final class ConstrainedWrites implements StatementRules {
     /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
     public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
         if (WriteExecutor.writesOneItem(plan)) {
-            return plan.failsOnDuplicates() && !plan.computesReturned()
-                    ? statement.apply(forEachRow(null, store))
-                    : atomic.executeWhole(plan, this, statement);
+            return plan.failsOnDuplicates() ? insertOne(store, statement) : atomic.executeWhole(plan, this, statement);
         }
         return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
                 ? statement.apply(forEachRow(null, store))
                 : atomic.execute(plan, this, statement);
+    }
+
+    /** Only a transaction can undo a failure of RETURNING. It reads the row's key first, which a user who may insert need not be allowed. */
+    private <T> T insertOne(ItemStore store, Function<ItemStore, T> statement) {
+        if (plan.computesReturned()) {
+            try {
+                return atomic.executeWhole(plan, this, statement);
+            } catch (QueryException failure) {
+                if (!(failure.getCause() instanceof StoreException refusal)
+                        || refusal.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+            }
+        }
+        return statement.apply(forEachRow(null, store));
     }
 
     @Override
