@@ -221,7 +221,7 @@ class HttpListenerTest {
         }
         // One waits, and the other is refused: whichever came later.
         CompletableFuture<Object> refused = CompletableFuture.anyOf(others.stream()
-                .map(socket -> CompletableFuture.supplyAsync(() -> firstLine(socket)))
+                .map(socket -> CompletableFuture.supplyAsync(() -> firstLine(socket), task -> new Thread(task).start()))
                 .toArray(CompletableFuture[]::new));
         assertThat(refused.get()).isEqualTo("HTTP/1.1 503 Service Unavailable\r\n");
         mayAnswer.countDown();
