@@ -283,13 +283,19 @@ final class DraftResult {
             if (slot.computed != null) {
                 computed.put(slot.name(), slot.computed);
             } else if (slot.origin == null
-                    && ((draft.isSqlTable() && draft.before.column(slot.name()).isPresent())
+                    && ((draft.isSqlTable() && wasDeclared(slot.name()))
                             || draft.columns.stream()
                                     .anyMatch(other -> slot.name().equals(other.origin)))) {
                 computed.put(slot.name(), Objects.requireNonNullElse(slot.filled, new Scalar.Missing()));
             }
         }
         return computed;
+    }
+
+    /** The key of an index that an SDK has added is a column too, but declaring it must keep its values. */
+    private boolean wasDeclared(String name) {
+        return draft.before.definition().columns().stream()
+                .anyMatch(column -> column.name().equals(name));
     }
 
     private RowRewrite rewrite() {
