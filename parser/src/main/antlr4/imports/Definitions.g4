@@ -30,7 +30,9 @@ alter
     ;
 
 comment
-    : COMMENT_WORD ON (TABLE identifier | COLUMN identifier DOT identifier) IS (STRING | NULL)
+    : COMMENT_WORD ON
+      (TABLE table = identifier | COLUMN table = identifier DOT ofColumn = identifier | CONSTRAINT ofConstraint = identifier ON table = identifier)
+      IS (STRING | NULL)
     ;
 
 checkTable

@@ -74,7 +74,7 @@ public final class QuickStart {
         output.println();
         output.println("   jar     " + driverJar());
         output.println("   class   " + PartitaDriver.class.getName());
-        output.println("   URL     jdbc:partita:file:" + directory.toAbsolutePath());
+        output.println("   URL     jdbc:partita:file:" + directory.toAbsolutePath() + "?edition=2");
         output.flush();
     }
 

@@ -2,6 +2,8 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyLoad;
+import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
@@ -38,6 +40,7 @@ public final class DirectConnection implements AutoCloseable {
     private DirectConnection(SessionConnection connection) {
         this.connection = connection;
         this.transactions = connection.transactions();
+        transactions.servePort();
     }
 
     /** Connects as the driver does. */
@@ -103,6 +106,13 @@ public final class DirectConnection implements AutoCloseable {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
                     "a transaction has at most " + SessionLimits.SAVEPOINTS + " savepoints; release some");
+        } else if (query.lastPlan() instanceof Plan.AdvisoryLocking advisory
+                && advisory.takesLocks()
+                && connection.url().settings().is(ConnectionProperty.READ_ONLY)
+                && connection.isReadOnly()) {
+            throw SqlErrors.of(
+                    SqlState.READ_ONLY,
+                    "the port is read-only, and an advisory lock is an item that has to be written");
         }
         return connection.execute(query, parameters, execution);
     }
@@ -113,9 +123,45 @@ public final class DirectConnection implements AutoCloseable {
         return new CopyLoad((Plan.CopyingIn) copy.plan(), new ConnectionCopy(connection, execution), execution);
     }
 
-    /** Names settings of the protocol that SHOW and CURRENT_SETTING give. */
-    public void show(Map<String, String> settings) {
-        connection.show(settings);
+    /** Sets a value with which the session begins, and to which RESET returns. */
+    public void startWith(String name, String value) {
+        transactions.settings().startWith(name, value);
+        transactions.settings().set(name, value, false, false);
+    }
+
+    /** Executes SET or RESET. The caller has checked the values of properties. */
+    public void set(Plan.ChangingSettings plan, Execution execution) throws SQLException {
+        new SettingStatements(transactions, execution, true).execute(plan);
+    }
+
+    /** The values of SET by name. They are the same object until one changes. */
+    public Map<String, String> settings() {
+        return transactions.settings().state().current();
+    }
+
+    /** The property of a setting such as {@code partita.scan_policy}. */
+    public static ConnectionProperty property(String setting) {
+        return SettingStatements.property(setting);
+    }
+
+    /** The value of a property when the connection was opened. */
+    public String initial(ConnectionProperty property) {
+        return connection.url().settings().text(property);
+    }
+
+    /** Warns if a setting has outlasted a rollback that would undo it in the next edition. */
+    public void warnOfRollback(Execution execution) {
+        transactions.settings().warnOfRollback(execution);
+    }
+
+    /** Commits and changes the mode within a block, whose settings stay. */
+    public void setAutoCommitInBlock(boolean autoCommit) throws SQLException {
+        transactions.setAutoCommitInBlock(autoCommit);
+    }
+
+    /** The modes of the transaction in progress, for {@link #setTransaction}. */
+    public Plan.Transacting modes() {
+        return transactions.modes();
     }
 
     public void forgetDrawnNumbers() {

@@ -2,6 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.SessionTransaction;
 import java.sql.SQLException;
 import java.sql.Savepoint;
@@ -12,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 /** The savepoints of one transaction, in the order in which they were set. */
 final class SavepointStack {
     private final SessionTransaction transaction;
+    private final SettingValues settings;
     private final List<Entry> entries = new ArrayList<>();
     private int lastId;
 
-    SavepointStack(SessionTransaction transaction) {
+    SavepointStack(SessionTransaction transaction, SettingValues settings) {
+        this.settings = settings;
         this.transaction = transaction;
     }
 
@@ -26,19 +29,20 @@ final class SavepointStack {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
-        Entry entry = new Entry(++lastId, name);
+        Entry entry = new Entry(++lastId, name, settings.state());
         entries.add(entry);
         return entry;
     }
 
     /** Takes back what was written since; the savepoint stays, later ones go. */
-    void rollback(Savepoint savepoint) throws SQLException {
+    void rollback(Savepoint savepoint, SessionOptions options) throws SQLException {
         int index = index(savepoint);
         try {
             transaction.restore(index);
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
+        settings.restore(entries.get(index).settings, options);
         entries.subList(index + 1, entries.size()).clear();
     }
 
@@ -76,8 +80,10 @@ final class SavepointStack {
     private static final class Entry implements Savepoint {
         private final int id;
         private final @Nullable String name;
+        private final SettingValues.State settings;
 
-        Entry(int id, @Nullable String name) {
+        Entry(int id, @Nullable String name, SettingValues.State settings) {
+            this.settings = settings;
             this.id = id;
             this.name = name;
         }

@@ -21,11 +21,12 @@ import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
-import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.Setting;
+import io.partita.planner.model.session.TimeoutText;
 import io.partita.planner.model.session.TransactionOptions;
 import java.sql.Array;
 import java.sql.Blob;
@@ -43,7 +44,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,14 +64,16 @@ final class SessionConnection extends TransactedConnection {
     // Weak, because a statement that its user forgot has nothing left to close.
     private final Set<SessionStatement> statements =
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+    /** The properties without the values of SET. */
+    private volatile ConnectionSettings properties;
+
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
 
-    /** The settings that the server of a {@link DirectConnection} keeps. */
+    /** The values of SET on which only PostgreSQL's port acts. */
     private volatile Map<String, String> ofProtocol = Map.of();
 
-    /** The time-out of SET lock_timeout that the options have, or null. */
-    private volatile @Nullable Duration lockTimeout;
+    private volatile Duration statementTimeout = Duration.ZERO;
 
     SessionConnection(ConnectionUrl url, StoreLease store, QueryEngine engine, LongSupplier nanoClock) {
         super(
@@ -83,6 +85,9 @@ final class SessionConnection extends TransactedConnection {
         this.nanoClock = nanoClock;
         this.settings = url.settings();
         this.options = url.settings().options().in(url.settings().timeZone());
+        this.properties = url.settings();
+        transactions().settings().startWith(Setting.TIME_ZONE, settings.text(ConnectionProperty.TIME_ZONE));
+        transactions().settings().onChange(this::apply);
     }
 
     // ---- what statements ask ----
@@ -115,12 +120,7 @@ final class SessionConnection extends TransactedConnection {
 
     /** The options for a statement that begins in this zone. The default zone of the JVM may have changed since the last one. */
     SessionOptions optionsIn(ZoneId zone) {
-        Duration wanted = transactions().lockTimeout();
-        if (!Objects.equals(wanted, lockTimeout)) {
-            TransactionOptions given = settings.options().transactions();
-            options = options.withTransactions(wanted == null ? given : given.withLockTimeout(wanted));
-            lockTimeout = wanted;
-        }
+
         if (options.in(zone).isInUtc() != options.isInUtc()) {
             options = options.in(zone);
         }
@@ -182,38 +182,30 @@ final class SessionConnection extends TransactedConnection {
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
             throws SQLException {
         requireMayWrite(query);
-        if (query.lastPlan() instanceof Plan.SettingTimeZone setting) {
-            transactions().requireNoFailure();
-            setTimeZone(setting, execution);
-            return new Outcome.Done();
-        }
+
         execution.show(shownSettings());
         return transactions().execute(query, parameters, execution);
-    }
-
-    void show(Map<String, String> changed) {
-        ofProtocol = Map.copyOf(changed);
     }
 
     /** The settings that differ from the defaults of SHOW. */
     private Map<String, String> shownSettings() {
         Map<String, String> shown = new HashMap<>();
         Duration lockTime = options.transactions().lockTimeout();
-        Duration statementTime = transactions().statementTimeout(settings.number(ConnectionProperty.QUERY_TIMEOUT));
+        Duration statementTime = statementTimeout(settings.number(ConnectionProperty.QUERY_TIMEOUT));
         if (!lockTime.equals(TransactionOptions.DEFAULT.lockTimeout())) {
-            shown.put("lock_timeout", TimeoutSetting.text(lockTime));
+            shown.put(Setting.LOCK_TIMEOUT, TimeoutText.of(lockTime));
         }
         if (!statementTime.isZero()) {
-            shown.put("statement_timeout", TimeoutSetting.text(statementTime));
+            shown.put(Setting.STATEMENT_TIMEOUT, TimeoutText.of(statementTime));
         }
         if (transactions().isolation() == Isolation.SERIALIZABLE) {
-            shown.put("default_transaction_isolation", "serializable");
+            shown.put(Setting.DEFAULT_ISOLATION, "serializable");
         }
         if (transactions().currentIsolation() == Isolation.SERIALIZABLE) {
-            shown.put("transaction_isolation", "serializable");
+            shown.put(Setting.ISOLATION, "serializable");
         }
         if (refusesWrites()) {
-            shown.put("transaction_read_only", "on");
+            shown.put(Setting.READ_ONLY, "on");
         }
         if (shown.isEmpty()) {
             return ofProtocol;
@@ -224,7 +216,7 @@ final class SessionConnection extends TransactedConnection {
 
     /** The deadline of a statement that begins now, and has a time-out of so many seconds; 0 for none. */
     Execution.Deadline deadline(long seconds) {
-        return QueryDeadline.after(nanoClock, transactions().statementTimeout(seconds));
+        return QueryDeadline.after(nanoClock, statementTimeout(seconds));
     }
 
     void forget(SessionStatement statement) {
@@ -357,35 +349,57 @@ final class SessionConnection extends TransactedConnection {
                     property.propertyName()
                             + " says how the store is reached; it is set before the connection is opened");
         }
-        ConnectionSettings changed = settings.with(property, value);
-        settings = changed;
-        lockTimeout = null;
-        options = changed.options().in(changed.timeZone());
+        properties = properties.with(property, value);
+        SettingValues values = transactions().settings();
+        if (property == ConnectionProperty.TIME_ZONE) {
+            values.set(Setting.TIME_ZONE, properties.text(property), false, false);
+        }
+        apply(values.state().current());
         if (property == ConnectionProperty.READ_ONLY) {
-            setReadOnly(changed.is(property));
+            setReadOnly(properties.is(property));
         }
     }
 
-    void setTimeZone(Plan.SettingTimeZone setting, Execution execution) throws SQLException {
-        ZoneId zone = setting.zone();
-        if (setting.endsWithTransaction()) {
-            if (!transactions().setLocalZone(zone == null ? url.settings().timeZone() : zone)) {
-                execution.warn(new Execution.Warning(
-                        Execution.Warning.WITHOUT_EFFECT,
-                        "SET LOCAL has no effect outside a transaction; BEGIN one first, or leave out LOCAL"));
+    /** Lays the values of SET over the properties. */
+    private void apply(Map<String, String> values) {
+        ConnectionSettings changed = properties;
+        Map<String, String> others = new HashMap<>(values);
+        others.keySet().removeAll(List.of(Setting.TIME_ZONE, Setting.LOCK_TIMEOUT, Setting.STATEMENT_TIMEOUT));
+        try {
+            for (Map.Entry<String, String> value : values.entrySet()) {
+                if (value.getKey().equals(Setting.TIME_ZONE)) {
+                    changed = changed.with(ConnectionProperty.TIME_ZONE, value.getValue());
+                } else if (value.getKey().startsWith(Setting.PROPERTY)) {
+                    changed = changed.with(SettingStatements.property(value.getKey()), value.getValue());
+                }
             }
-            return;
+            if (changed.is(ConnectionProperty.READ_ONLY) != settings.is(ConnectionProperty.READ_ONLY) && !isClosed()) {
+                setReadOnly(changed.is(ConnectionProperty.READ_ONLY));
+            }
+        } catch (SQLException unchecked) {
+            throw new IllegalStateException("SET has kept a value that its property does not take", unchecked);
         }
-        transactions().setLocalZone(null);
-        setProperty(
-                ConnectionProperty.TIME_ZONE,
-                zone == null ? url.settings().text(ConnectionProperty.TIME_ZONE) : zone.getId());
+        SessionOptions next = changed.options().in(changed.timeZone());
+        if (values.containsKey(Setting.LOCK_TIMEOUT)) {
+            Duration wait = TimeoutText.read(values.get(Setting.LOCK_TIMEOUT));
+            next = next.withTransactions(
+                    next.transactions().withLockTimeout(wait.isZero() ? TimeoutText.LONGEST : wait));
+        }
+        settings = changed;
+        options = next;
+        statementTimeout = TimeoutText.read(values.getOrDefault(Setting.STATEMENT_TIMEOUT, "0"));
+        ofProtocol = Map.copyOf(others);
+    }
+
+    /** The shorter of a time-out in seconds and that of SET statement_timeout. Zero is none. */
+    private Duration statementTimeout(long seconds) {
+        Duration set = statementTimeout;
+        return !set.isZero() && (seconds == 0 || set.toSeconds() < seconds) ? set : Duration.ofSeconds(seconds);
     }
 
     /** The time zone of the next statement. */
     ZoneId timeZone() {
-        ZoneId local = transactions().localZone();
-        return local == null ? settings.timeZone() : local;
+        return settings.timeZone();
     }
 
     // ---- ending ----

@@ -25,8 +25,6 @@ import io.partita.session.SessionTransaction;
 import io.partita.session.SqlSession;
 import java.sql.SQLException;
 import java.sql.Savepoint;
-import java.time.Duration;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -48,8 +46,6 @@ final class SessionTransactions {
     /** The SQLSTATEs of a wrong use of JDBC, which PostgreSQL's server would never hear of, and of a second BEGIN. */
     private static final Pattern HARMLESS = Pattern.compile("(07|24|HY)...|25001");
 
-    private static final Plan.Transacting PLAIN_BEGIN = new Plan.Transacting(Plan.TransactionStep.BEGIN, null);
-
     private final SqlSession session;
     private final QueryEngine engine;
     private final StoreTarget target;
@@ -58,15 +54,12 @@ final class SessionTransactions {
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean autoCommit = true;
     private volatile boolean needsTokens = true;
+    private volatile boolean isOfPort;
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
 
-    /** That of SET LOCAL TIME ZONE. */
-    private volatile @Nullable ZoneId localZone;
-
-    private final TimeoutSetting lockTimeout = new TimeoutSetting();
-    private final TimeoutSetting statementTimeout = new TimeoutSetting();
+    private final SettingValues settings = new SettingValues();
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -116,13 +109,18 @@ final class SessionTransactions {
         if (failedBy != null && !endsFailure(query.lastPlan())) {
             requireNoFailure();
         }
+        if (!(query.lastPlan() instanceof Plan.Transacting)) {
+            advisoryLocks.requireHeld();
+        }
         // A definition that no longer binds must fail before it commits the transaction.
         Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
+            settings.warnOfRollback(execution);
             return new Outcome.Done();
-        } else if (plan instanceof Plan.SettingTimeout setting) {
-            set(setting, execution);
+        } else if (plan instanceof Plan.ChangingSettings change) {
+            query.warnings().forEach(execution::warn);
+            new SettingStatements(this, execution, isOfPort).execute(change);
             return new Outcome.Done();
         } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
             throw SqlErrors.of(
@@ -132,12 +130,13 @@ final class SessionTransactions {
             // The driver holds these, so that they stay when the connection moves to another node.
             execution.holdLocksIn(advisoryLocks);
             return query.execute(parameters, execution);
-        } else if (plan instanceof Plan.WithoutEffect) {
+        } else if (plan instanceof Plan.OfPort) {
             return query.execute(parameters, execution);
         } else if (isDefinition(plan)) {
             commitBefore(execution);
             return session.execute(query, parameters, execution);
         }
+        settings.warnOfRollback(execution);
         return runner().execute(query, parameters, execution);
     }
 
@@ -147,6 +146,7 @@ final class SessionTransactions {
             throws SQLException {
         options = execution.options();
         requireNoFailure();
+        advisoryLocks.requireHeld();
         if (isDefinition(query.plan())) {
             commitBefore(execution);
             return session.executeEach(query, parameters, execution);
@@ -219,7 +219,7 @@ final class SessionTransactions {
         try {
             Current ending = current;
             if (ending != null && !ending.isEmpty()) {
-                commit();
+                commit(autoCommit || !options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS));
                 execution.warn(new Warning(
                         Warning.COMMITTED_FIRST, "the transaction was committed before this statement changed tables"));
             }
@@ -240,47 +240,16 @@ final class SessionTransactions {
         return known.transaction();
     }
 
-    @Nullable
-    ZoneId localZone() {
-        return localZone;
+    SettingValues settings() {
+        return settings;
     }
 
-    /** Sets the time zone until the transaction in progress ends, or with null takes it back. Returns false if there is no transaction. */
-    boolean setLocalZone(@Nullable ZoneId zone) {
-        if (!isInProgress()) {
-            return false;
-        }
-        if (zone != null) {
-            begun();
-        }
-        localZone = zone;
-        return true;
-    }
-
-    private void set(Plan.SettingTimeout setting, Execution execution) {
-        TimeoutSetting timeout = setting.isOfStatements() ? statementTimeout : lockTimeout;
-        if (!setting.endsWithTransaction()) {
-            timeout.set(setting);
-        } else if (isInProgress()) {
-            begun();
-            timeout.set(setting);
-        } else {
-            execution.warn(new Warning(
-                    Warning.WITHOUT_EFFECT,
-                    "SET LOCAL has no effect outside a transaction; BEGIN one first, or leave out LOCAL"));
-        }
-    }
-
-    /** What SET lock_timeout has said, or null. */
-    @Nullable
-    Duration lockTimeout() {
-        return lockTimeout.value();
-    }
-
-    /** The shorter of a time-out in seconds and that of SET statement_timeout. Zero is none. */
-    Duration statementTimeout(long seconds) {
-        Duration set = statementTimeout.value();
-        return set != null && (seconds == 0 || set.toSeconds() < seconds) ? set : Duration.ofSeconds(seconds);
+    /** The modes of the transaction in progress, as the SET TRANSACTION that gives them to another one. */
+    Plan.Transacting modes() {
+        return new Plan.Transacting(
+                isReadOnly() ? Plan.TransactionStep.SET_READ_ONLY : Plan.TransactionStep.SET_READ_WRITE,
+                null,
+                currentIsolation());
     }
 
     /** That of the transaction in progress, or else of the next. */
@@ -307,7 +276,8 @@ final class SessionTransactions {
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         discard();
         SessionTransaction transaction = session.begin(level);
-        Current begun = new Current(transaction, new SavepointStack(transaction), level, isExplicit, isReadOnly);
+        Current begun =
+                new Current(transaction, new SavepointStack(transaction, settings), level, isExplicit, isReadOnly);
         current = begun;
         return begun;
     }
@@ -317,11 +287,12 @@ final class SessionTransactions {
         try {
             boolean isInProgress = current != null || !autoCommit;
             switch (step.step()) {
-                case BEGIN, BEGIN_READ_ONLY -> {
+                case BEGIN, BEGIN_READ_ONLY, BEGIN_READ_WRITE -> {
                     if (options.dialect().has(Meaning.FAILED_TRANSACTIONS)
                             && current != null
                             && !current.isEmpty()
-                            && step.equals(PLAIN_BEGIN)) {
+                            && step.isolation() == null
+                            && step.step() != Plan.TransactionStep.BEGIN_READ_ONLY) {
                         execution.warn(
                                 new Warning(Warning.WITHOUT_EFFECT, "there is already a transaction in progress"));
                         return;
@@ -334,7 +305,10 @@ final class SessionTransactions {
                 }
                 case SET_ISOLATION, SET_READ_ONLY, SET_READ_WRITE -> set(step);
                 case COMMIT, ROLLBACK -> {
-                    if (!isInProgress) {
+                    Plan.Transacting modes = modes();
+                    if (!isInProgress && step.chains()) {
+                        throw SqlErrors.of(SqlState.NO_TRANSACTION, "AND CHAIN needs a transaction; BEGIN one");
+                    } else if (!isInProgress) {
                         execution.warn(new Warning(
                                 Warning.NOTHING_TO_END,
                                 "there is no transaction in progress, so the writes of earlier statements are already stored;"
@@ -343,6 +317,10 @@ final class SessionTransactions {
                         commitBy(execution);
                     } else {
                         rollback();
+                    }
+                    if (step.chains()) {
+                        begin(true, false, isolation);
+                        set(modes);
                     }
                 }
                 case NONE -> {}
@@ -409,6 +387,11 @@ final class SessionTransactions {
 
     // ---- ending ----
 
+    /** Says that the connection serves a client of PostgreSQL's port. */
+    void servePort() {
+        isOfPort = true;
+    }
+
     /** Says that no commit will be sent again or resolved. */
     void forgoTokens() {
         needsTokens = false;
@@ -416,6 +399,12 @@ final class SessionTransactions {
 
     /** Commits what there is to commit. Whatever comes of it, the transaction is over. */
     void commit() throws SQLException {
+        commit(true);
+    }
+
+    /** @param endsBlock false if the settings of the transaction go on to the next one */
+    private void commit(boolean endsBlock) throws SQLException {
+        boolean isCommitted = false;
         lock.lock();
         try {
             if (isClosed) {
@@ -424,12 +413,12 @@ final class SessionTransactions {
                         "the connection was closed before the commit; nothing was committed");
             } else if (hasFailed()) {
                 rollback();
+            } else if (current != null) {
+                requireAdvisoryLocks();
             }
             Current ending = current;
             current = null;
-            localZone = null;
-            lockTimeout.endTransaction();
-            statementTimeout.endTransaction();
+
             if (ending != null && !needsTokens && ending.transaction() instanceof LocalTransaction local) {
                 local.commitWithoutToken(options);
             } else if (ending != null) {
@@ -439,10 +428,23 @@ final class SessionTransactions {
                     send(commit);
                 }
             }
+            isCommitted = true;
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         } finally {
+            if (endsBlock) {
+                settings.endTransaction(isCommitted, options);
+            }
             lock.unlock();
+        }
+    }
+
+    private void requireAdvisoryLocks() {
+        try {
+            advisoryLocks.requireHeld();
+        } catch (QueryException lost) {
+            rollback();
+            throw lost;
         }
     }
 
@@ -464,12 +466,13 @@ final class SessionTransactions {
     /** Forgets what was written. After a commit, whatever came of it, there is nothing to do. */
     void rollback() {
         discard();
+        settings.endTransaction(false, options);
         failedBy = null;
     }
 
     /** No savepoint can be set after an error, so the transaction can work again. */
     void rollbackTo(Savepoint savepoint) throws SQLException {
-        savepoints().rollback(savepoint);
+        savepoints().rollback(savepoint, options);
         failedBy = null;
     }
 
@@ -478,9 +481,7 @@ final class SessionTransactions {
         try {
             Current ending = current;
             current = null;
-            localZone = null;
-            lockTimeout.endTransaction();
-            statementTimeout.endTransaction();
+
             if (ending != null) {
                 ending.transaction().discard();
             }
@@ -520,6 +521,12 @@ final class SessionTransactions {
         }
     }
 
+    /** Commits and changes the mode within a block, whose settings stay. */
+    void setAutoCommitInBlock(boolean newAutoCommit) throws SQLException {
+        commit(false);
+        autoCommit = newAutoCommit;
+    }
+
     /** Whether a transaction is in progress, be it by BEGIN or because there is no autocommit. */
     boolean isInProgress() {
         return current != null || !autoCommit;
@@ -539,7 +546,7 @@ final class SessionTransactions {
         try {
             if (newIsolation != isolation) {
                 requireNothingInProgress("the isolation stays as it is");
-                rollback();
+                discard();
                 isolation = newIsolation;
             }
         } finally {

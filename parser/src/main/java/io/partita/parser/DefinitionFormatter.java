@@ -170,6 +170,7 @@ final class DefinitionFormatter {
         }
         column.type().ifPresent(type -> sql.add(" ").type(type));
         column.key().ifPresent(this::keyRole);
+        column.order().ifPresent(order -> sql.add(" ").add(order));
     }
 
     private void projection(ProjectionClause projection) {
@@ -215,8 +216,11 @@ final class DefinitionFormatter {
     }
 
     void comment(Statement.Comment comment) {
-        sql.add(comment.column().isPresent() ? "COMMENT ON COLUMN " : "COMMENT ON TABLE ")
-                .name(comment.table());
+        comment.constraint()
+                .ifPresentOrElse(
+                        name -> sql.add("COMMENT ON CONSTRAINT ").name(name).add(" ON "),
+                        () -> sql.add(comment.column().isPresent() ? "COMMENT ON COLUMN " : "COMMENT ON TABLE "));
+        sql.name(comment.table());
         comment.column().ifPresent(column -> sql.add(".").name(column));
         sql.add(" IS ");
         comment.text().ifPresentOrElse(sql::string, () -> sql.add("NULL"));

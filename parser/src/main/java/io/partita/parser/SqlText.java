@@ -76,6 +76,8 @@ final class SqlText {
     SqlText type(TypeName type) {
         if (type.element().isPresent()) {
             return type(type.element().get()).add("[]");
+        } else if (type.alias().isPresent()) {
+            return add(type.alias().get());
         }
         String name = type.name();
         int zone = name.indexOf(TIME_ZONE);

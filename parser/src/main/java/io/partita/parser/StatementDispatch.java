@@ -208,18 +208,19 @@ final class StatementDispatch {
                 .on(Describe.class, (f, describe) -> f.sql.add("DESCRIBE ").name(describe.table()))
                 .on(
                         Begin.class,
-                        (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()))
-                                .addIf(begin.readOnly(), " READ ONLY"))
-                .on(
-                        Statement.SetTimeZone.class,
-                        (f, set) -> f.sql.add((set.endsWithTransaction() ? "SET LOCAL TIME ZONE " : "SET TIME ZONE ")
-                                + set.zone().map(zone -> "'" + zone + "'").orElse("DEFAULT")))
+                        (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()) + access(begin.readOnly())))
+                .on(Statement.SetSettings.class, (f, set) -> SessionFormatter.set(set, f.sql))
+                .on(Statement.ShowSetting.class, (f, show) -> SessionFormatter.show(show, f.sql))
+                .on(Statement.DeclareCursor.class, (f, declare) -> SessionFormatter.declare(declare, f.sql))
+                .on(Statement.FetchCursor.class, (f, fetch) -> SessionFormatter.fetch(fetch, f.sql))
+                .on(Statement.Discard.class, (f, discard) -> SessionFormatter.discard(discard, f.sql))
                 .on(
                         Statement.SetTransaction.class,
-                        (f, set) -> f.sql.add("SET TRANSACTION" + isolation(set.isolation())
-                                + set.readOnly()
-                                        .map(only -> only ? " READ ONLY" : " READ WRITE")
-                                        .orElse("")))
+                        (f, set) -> f.sql.add("SET TRANSACTION" + isolation(set.isolation()) + access(set.readOnly()))
+                                .addIf(
+                                        set.readOnly().isEmpty()
+                                                && set.isolation().isEmpty(),
+                                        " DEFERRABLE"))
                 .on(
                         Statement.SetConstraints.class,
                         (f, set) -> f.sql.add("SET CONSTRAINTS ")
@@ -232,14 +233,8 @@ final class StatementDispatch {
                                 .list(lock.tables(), f.sql::name)
                                 .add(" IN " + lock.mode() + " MODE")
                                 .addIf(!lock.waits(), " NOWAIT"))
-                .on(
-                        Statement.SetTimeout.class,
-                        (f, set) -> f.sql.add("SET ")
-                                .addIf(set.endsWithTransaction(), "LOCAL ")
-                                .add((set.isOfStatements() ? "statement_timeout = " : "lock_timeout = ")
-                                        + set.millis().map(String::valueOf).orElse("DEFAULT")))
-                .on(Commit.class, (f, commit) -> f.sql.add("COMMIT"))
-                .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK"))
+                .on(Commit.class, (f, commit) -> f.sql.add("COMMIT").addIf(commit.chains(), " AND CHAIN"))
+                .on(Rollback.class, (f, rollback) -> f.sql.add("ROLLBACK").addIf(rollback.chains(), " AND CHAIN"))
                 .on(Savepoint.class, (f, savepoint) -> f.sql.add("SAVEPOINT ").name(savepoint.name()))
                 .on(RollbackTo.class, (f, rollback) -> f.sql.add("ROLLBACK TO ").name(rollback.name()))
                 .on(
@@ -249,6 +244,10 @@ final class StatementDispatch {
 
     void statement(Statement statement) {
         CASES.run(this, statement);
+    }
+
+    private static String access(Optional<Boolean> readOnly) {
+        return readOnly.map(only -> only ? " READ ONLY" : " READ WRITE").orElse("");
     }
 
     private static String isolation(Optional<Statement.IsolationLevel> isolation) {

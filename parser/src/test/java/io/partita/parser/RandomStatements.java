@@ -347,7 +347,7 @@ final class RandomStatements {
             case 12 ->
                 dice.chance(50)
                         ? new Statement.Empty(NONE)
-                        : new Statement.WithoutEffect("SET client_encoding = 'UTF8'", Optional.empty(), NONE);
+                        : new Statement.WithoutEffect("VACUUM", Optional.empty(), NONE);
             case 0, 1 ->
                 new CreateTable(
                         dice.chance(30),
@@ -367,7 +367,11 @@ final class RandomStatements {
             case 3 ->
                 dice.chance(15)
                         ? new Statement.Comment(
-                                dice.name(), dice.maybe(50, dice::name), dice.maybe(70, () -> "it's"), NONE)
+                                dice.name(),
+                                dice.maybe(50, dice::name),
+                                Optional.empty(),
+                                dice.maybe(70, () -> "it's"),
+                                NONE)
                         : new AlterTable(dice.chance(30), dice.name(), dice.list(1, 3, this::alteration), NONE);
             case 4 ->
                 new CreateView(
@@ -514,6 +518,7 @@ final class RandomStatements {
                 new Expression.PathExpression(dice.name(), List.of(), NONE),
                 dice.maybe(50, expressions::type),
                 dice.maybe(50, () -> dice.pick(KeyRole.values())),
+                dice.maybe(30, () -> "DESC NULLS LAST"),
                 NONE);
     }
 
@@ -557,12 +562,12 @@ final class RandomStatements {
             case 2 -> new ShowCreateTable(dice.name(), NONE);
             case 3 -> dice.chance(50) ? new Describe(dice.name(), NONE) : ofLocks();
             case 4 ->
-                new Begin(dice.chance(50), dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())), NONE);
-            case 5 -> dice.chance(50) ? new Commit(NONE) : setTransaction();
-            case 6 ->
-                dice.chance(50)
-                        ? new Rollback(NONE)
-                        : new Statement.SetTimeZone(dice.maybe(50, () -> "Asia/Tokyo"), dice.chance(30), NONE);
+                new Begin(
+                        dice.maybe(50, () -> dice.chance(50)),
+                        dice.maybe(50, () -> dice.pick(Statement.IsolationLevel.values())),
+                        NONE);
+            case 5 -> dice.chance(50) ? new Commit(dice.chance(50), NONE) : setTransaction();
+            case 6 -> dice.chance(50) ? new Rollback(dice.chance(50), NONE) : ofSession();
             case 7 -> new Savepoint(dice.name(), NONE);
             case 8 -> new RollbackTo(dice.name(), NONE);
             case 9 -> new ShowViews(dice.maybe(50, dice::text), NONE);
@@ -582,7 +587,20 @@ final class RandomStatements {
 
     private Statement ofLocks() {
         return dice.chance(50)
-                ? new Statement.SetTimeout(false, dice.maybe(50, () -> 250L), dice.chance(50), NONE)
+                ? ofSession()
                 : new Statement.LockTables(List.of(dice.name(), dice.name()), "ROW SHARE", dice.chance(50), NONE);
+    }
+
+    private Statement ofSession() {
+        String name = dice.name().text();
+        return dice.pick(new Statement[] {
+            new Statement.SetSettings(
+                    List.of(new Statement.SettingValue("timezone", dice.maybe(50, () -> name))), dice.chance(30), NONE),
+            new Statement.ShowSetting(dice.maybe(50, () -> "partita.edition"), NONE),
+            new Statement.DeclareCursor(name, dice.chance(50), "SELECT 1", NONE),
+            new Statement.FetchCursor(name, dice.chance(50) ? 7 : Long.MAX_VALUE, dice.chance(50), NONE),
+            new Statement.Discard(Statement.Discarded.CURSORS, Optional.of(name), NONE),
+            new Statement.Discard(dice.pick(Statement.Discarded.values()), Optional.empty(), NONE)
+        });
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.pgwire;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.pgwire.frame.ClientSocket;
@@ -93,6 +94,7 @@ final class ClientConnection implements WatchedSession {
                 } while (queries.answerNext());
             }
         } finally {
+            CurrentUser.set(null);
             sessions.leave(this);
         }
     }

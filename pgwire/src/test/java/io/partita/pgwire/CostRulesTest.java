@@ -153,4 +153,19 @@ class CostRulesTest {
             assertThat(run(second, SCAN)).isEqualTo("30");
         }
     }
+
+    @Test
+    void definitionsAndAdvisoryLocksKeepToTheLimits() throws Exception {
+        try (Connection bound = connect(listen(ports.gateway(Map.of("maxReadUnits", "10"), false), false, 0), "");
+                Connection reader = connect(listen(ports.gateway(Map.of("readOnly", "true"), false), false, 0), "")) {
+            assertThat(run(
+                            bound,
+                            "ALTER TABLE sales ADD CHECK (n > 0)",
+                            "ALTER TABLE sales SET (stream = 'keys')",
+                            "TRUNCATE sales",
+                            "UPDATE sales SET n = 0 WHERE id = 1"))
+                    .isEqualTo("!54P02 #0 !54P02 #1");
+            assertThat(run(reader, "SELECT pg_advisory_lock(1)", SCAN)).isEqualTo("!25006 29");
+        }
+    }
 }

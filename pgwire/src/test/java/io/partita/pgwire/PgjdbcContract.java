@@ -391,4 +391,35 @@ abstract class PgjdbcContract {
                         "SELECT id FROM notes WHERE id = 1 FOR UPDATE NOWAIT"))
                 .isEqualTo("t 1"));
     }
+
+    @Test
+    void noInputIsRoundedOrSplit() throws Exception {
+        reconnect("stringtype=unspecified");
+        CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+        assertThat(copy.copyIn("COPY notes (id, body) FROM STDIN CSV HEADER", new StringReader("\n3,a\n4,b\n")))
+                .isEqualTo(2);
+        assertThatThrownBy(() -> copy.copyIn("COPY notes (id) FROM STDIN", new StringReader("5\n6\r7\n")))
+                .hasFieldOrPropertyWithValue("SQLState", "22P04");
+        assertThatThrownBy(() -> copy.copyIn(
+                        "COPY notes (id, body) FROM STDIN",
+                        new ByteArrayInputStream(new byte[] {'8', '\t', (byte) 0xE9, '\n'})))
+                .hasFieldOrPropertyWithValue("SQLState", "22021");
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO notes (id) VALUES (?)")) {
+            insert.setString(1, "4.6");
+            assertThatThrownBy(insert::execute).hasFieldOrPropertyWithValue("SQLState", "22P02");
+        }
+        assertThat(run(connection, "SELECT COUNT(*) FROM notes")).isEqualTo("4");
+    }
+
+    @Test
+    void aSeriesOfInstantsHasOffsets() throws SQLException {
+        String series =
+                "generate_series(TIMESTAMPTZ '2024-07-01 10:00+00', TIMESTAMPTZ '2024-07-01 10:00+00', INTERVAL '1 day')";
+        run(connection, "SET TIME ZONE 'Europe/Berlin'");
+        for (String query : List.of("SELECT " + series, "SELECT * FROM " + series, "SELECT g FROM " + series + " g")) {
+            assertThat(run(connection, query)).as(query).isEqualTo("2024-07-01 12:00:00+02");
+        }
+        assertThat(run(connection, "SELECT * FROM generate_series(DATE '2024-07-01', DATE '2024-07-01', '1 day')"))
+                .isEqualTo("2024-07-01 00:00:00+02");
+    }
 }

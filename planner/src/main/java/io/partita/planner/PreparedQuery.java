@@ -15,6 +15,7 @@ import io.partita.planner.execute.inspect.explain.PlanExplanation;
 import io.partita.planner.execute.inspect.forecast.Forecast;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.transaction.Transaction;
+import io.partita.planner.model.catalog.DefinitionCheck;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -70,10 +71,11 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compile() {
+        long version = engine.catalog().version();
         try {
             return compileOnce();
         } catch (QueryException failure) {
-            if (!mayBeNewLabel(failure)) {
+            if (!failure.mayDependOnDefinitions() || engine.catalog().version() == version) {
                 throw failure;
             }
             return compileOnce();
@@ -94,7 +96,8 @@ public final class PreparedQuery {
                         statement.parameters(),
                         statement.literals(),
                         statement.warnings(),
-                        statement.samples())
+                        statement.samples(),
+                        statement.definitions())
                 : statement;
     }
 
@@ -139,6 +142,11 @@ public final class PreparedQuery {
         return PlanExplanation.of(statement.plan(), arguments, forecast, null).text();
     }
 
+    /** What each execution warns of. A connection that executes the plan itself has to report these. */
+    public List<Execution.Warning> warnings() {
+        return compiled.warnings();
+    }
+
     public List<ParameterDescription> parameters() {
         return compiled.parameters();
     }
@@ -162,7 +170,7 @@ public final class PreparedQuery {
      * @throws QueryException as {@link #execute(List, Execution)}
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
-        setClock(execution, transaction);
+        enter(transaction, execution);
         if (transaction.readsEarlierState(true)) {
             // Another process may have declared the name since, and the earlier rows would read as NULL in it.
             for (SqlTable table : current().samples().withUndeclaredNames()) {
@@ -174,6 +182,13 @@ public final class PreparedQuery {
                 isInsert(),
                 execution.options().transactions(),
                 store -> execute(parameters, execution, engine.executor().in(transaction, store)));
+    }
+
+    private void enter(Transaction transaction, Execution execution) {
+        setClock(execution, transaction);
+        if (options.has(Meaning.KEYS_IN_SNAPSHOT)) {
+            transaction.readKeysInSnapshot();
+        }
     }
 
     private void setClock(Execution execution, @Nullable Transaction transaction) {
@@ -214,8 +229,24 @@ public final class PreparedQuery {
                             : engine.compiler().placed(failure, text, options);
                 }
             }
-            statement = current();
+            statement = replanned(statement, execution);
         }
+    }
+
+    /** A write whose column has gone meanwhile would store an undeclared attribute in its place. */
+    private CompiledStatement replanned(CompiledStatement before, Execution execution) {
+        CompiledStatement after = current();
+        if (writesRows(after.plan())
+                && before.samples().withUndeclaredNames().isEmpty()
+                && !after.samples().withUndeclaredNames().isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_COLUMN,
+                    "another client has just renamed or dropped a column of \""
+                            + after.samples().withUndeclaredNames().get(0).name()
+                            + "\" that the statement names; nothing has changed");
+        }
+        after.warnings().forEach(execution::warn);
+        return after;
     }
 
     /**
@@ -248,8 +279,32 @@ public final class PreparedQuery {
             List<@Nullable AttributeValue> parameters,
             Execution execution,
             PlanExecutor executor) {
-        return checked(statement, List.of(parameters), execution, executor)
-                .execute(statement.plan(), arguments(statement, parameters, execution), execution);
+        DefinitionCheck check = watchDefinitions(execution);
+        try {
+            return checked(statement, List.of(parameters), execution, executor)
+                    .execute(statement.plan(), arguments(statement, parameters, execution), execution);
+        } finally {
+            check.keepPlan();
+        }
+    }
+
+    /** A definition holds the tables that it changes, and so needs the check only for the query that fills a new table. */
+    private DefinitionCheck watchDefinitions(Execution execution) {
+        Plan plan = compiled.plan();
+        DefinitionCheck check =
+                new DefinitionCheck(engine.catalog(), compiled.definitions(), catalogVersion, writesRows(plan));
+        boolean readsRows = writesRows(plan) || !(plan instanceof Plan.Defining || plan instanceof Plan.CheckingTable);
+        execution.setReadCheck(readsRows ? check : Execution.ReadCheck.NONE);
+        return check;
+    }
+
+    private static boolean writesRows(Plan plan) {
+        return plan instanceof Plan.Writing
+                || plan instanceof Plan.Staged
+                || (plan instanceof Plan.CreatingTable creating && creating.filling() != null)
+                || (plan instanceof Plan.Explaining explaining
+                        && explaining.analyze()
+                        && writesRows(explaining.plan()));
     }
 
     /** Applies the policy for unknown names, and returns the executor for the statement. */
@@ -314,7 +369,7 @@ public final class PreparedQuery {
     /** The same in a transaction, which keeps what the others have written when one fails. */
     public List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
-        setClock(execution, transaction);
+        enter(transaction, execution);
         if (plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write())) {
             return transaction.execute(
                     text,
@@ -343,6 +398,7 @@ public final class PreparedQuery {
             requireAll(statement, each);
             arguments.add(arguments(statement, each, execution));
         }
+        watchDefinitions(execution);
         PlanExecutor checked;
         try {
             checked = checked(statement, parameters, execution, executor);
@@ -407,6 +463,9 @@ public final class PreparedQuery {
 
     private CompiledStatement executable() {
         compiled.samples().renew(engine.catalog().samples());
+        if (writesRows(compiled.plan())) {
+            compiled.definitions().refreshViewsAndTypes();
+        }
         return current();
     }
 

@@ -1,5 +1,6 @@
 package io.partita.planner;
 
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.planner.execute.access.Workers;
 import java.time.Duration;
 import java.util.concurrent.Future;
@@ -39,12 +40,13 @@ final class WorkerThreads {
     }
 
     Workers workers() {
-        return new Workers(executor, THREADS, new Sleep());
+        return new Workers(task -> executor.execute(CurrentUser.bind(CurrentUser.get(), task)), THREADS, new Sleep());
     }
 
     /** Runs a task after a delay, unless the engine is closed by then. */
     void schedule(Duration delay, Runnable task) {
-        Future<?> unused = timer.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+        Future<?> unused =
+                timer.schedule(CurrentUser.bind(CurrentUser.get(), task), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     static final class Sleep implements Workers.Pause {

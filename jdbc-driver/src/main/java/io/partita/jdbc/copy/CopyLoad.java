@@ -18,6 +18,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -108,6 +109,12 @@ public final class CopyLoad {
             }
         } catch (SQLException refusal) {
             throw at(reader.line(), refusal);
+        } catch (CharacterCodingException notText) {
+            throw SqlErrors.of(
+                    SqlState.BAD_ENCODING,
+                    "COPY " + plan.table().name() + ": the data is not UTF-8 after line " + reader.line()
+                            + "; convert the file, or load it with 'partita import'",
+                    notText);
         } catch (IOException failure) {
             throw at(
                     reader.line(),

@@ -29,6 +29,7 @@ final class CopyReader {
     private long line;
     private long nextLine = 1;
     private boolean isQuoted;
+    private @Nullable Boolean endsWithReturns;
 
     CopyReader(Reader input, CopyFormat format, List<String> columns) {
         this.input = input;
@@ -44,10 +45,11 @@ final class CopyReader {
     /** The next row, with one field for each column and null for NULL; null after the last. */
     @Nullable
     List<@Nullable String> next() throws IOException, SQLException {
-        if (line == 0) {
-            begin();
+        List<@Nullable String> row = line == 0 ? begin() : null;
+        if (row == null) {
+            skipEmptyLines();
+            row = fields();
         }
-        List<@Nullable String> row = fields();
         if (row != null && row.size() != columns.size()) {
             throw malformed("the line has " + row.size() + " fields for " + columns.size() + " columns ("
                     + String.join(", ", columns) + "); the delimiter is "
@@ -56,21 +58,36 @@ final class CopyReader {
         return row;
     }
 
-    /** Passes a byte order mark and the header. */
-    private void begin() throws IOException, SQLException {
-        skip('\uFEFF');
-        List<@Nullable String> names = format.header() == CopyFormat.Header.NONE ? null : fields();
-        if (format.header() == CopyFormat.Header.MATCH && !columns.equals(names)) {
-            throw malformed("the header must name the columns " + String.join(", ", columns) + " in this order");
-        }
-    }
-
-    private @Nullable List<@Nullable String> fields() throws IOException, SQLException {
-        // With several columns, an empty line can be no row.
+    /** With several columns, an empty line can be no row. Returns whether there was one. */
+    private boolean skipEmptyLines() throws IOException, SQLException {
+        long first = nextLine;
         while (columns.size() > 1 && (peek() == '\n' || peek() == '\r')) {
             length = 0;
             read();
         }
+        return nextLine > first;
+    }
+
+    /** Passes a byte order mark and the header. Returns the first row if it has read that too. */
+    private @Nullable List<@Nullable String> begin() throws IOException, SQLException {
+        skip('\uFEFF');
+        boolean isAfterEmptyLine = format.header() != CopyFormat.Header.NONE && skipEmptyLines();
+        List<@Nullable String> names = format.header() == CopyFormat.Header.NONE ? null : fields();
+        if (isAfterEmptyLine
+                && format.header() != CopyFormat.Header.MATCH
+                && names != null
+                && names.stream()
+                        .noneMatch(name -> columns.stream().anyMatch(column -> column.equalsIgnoreCase(name)))) {
+            // The empty line was the header, as in PostgreSQL.
+            return names;
+        } else if (format.header() == CopyFormat.Header.MATCH && !columns.equals(names)) {
+            throw malformed("the header must name the columns " + String.join(", ", columns) + " in this order");
+        }
+        return null;
+    }
+
+    private @Nullable List<@Nullable String> fields() throws IOException, SQLException {
+
         line = nextLine;
         length = 0;
         if (peek() == END) {
@@ -85,10 +102,23 @@ final class CopyReader {
             }
             row.add(value(row.size()));
         } while (end == format.delimiter());
+        if (end != END) {
+            endLine(end);
+        }
+        return row;
+    }
+
+    /** A carriage return alone ends lines only in data that has no other line ends. Otherwise it is part of a value. */
+    private void endLine(int end) throws IOException, SQLException {
+        boolean isBare = end == '\r' && peek() != '\n';
+        if (endsWithReturns != null && endsWithReturns != isBare && columns.size() == 1) {
+            throw malformed("a carriage return stands within a line; "
+                    + (format.isCsv() ? "quote the value" : "write it as \\r"));
+        }
+        endsWithReturns = isBare;
         if (end == '\r') {
             skip('\n');
         }
-        return row;
     }
 
     /** Returns the character that has ended the field. Escapes of the text format stay as they are written. */

@@ -22,6 +22,7 @@ public enum SqlState {
     /** Another result set or value than the caller asked for. */
     OPTION_CHANGED("01S02"),
     TEXT_TOO_LONG("22001"),
+    BAD_ENCODING("22021"),
     NUMBER_OUT_OF_RANGE("22003"),
     NO_DATE_OR_TIME("22007"),
     NO_SUCH_VALUE("22018"),

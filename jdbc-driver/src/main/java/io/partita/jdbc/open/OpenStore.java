@@ -55,9 +55,9 @@ final class OpenStore {
 
     /** Where connections get sessions in a server, or null if the store has none. */
     @Nullable
-    SessionSource sessions(String prefix, Duration silence) {
+    SessionSource sessions(String prefix, Duration silence, Duration request) {
         return items instanceof SessionDialler dialler && dialler.mayHaveSessions()
-                ? new SessionSource(dialler, prefix, silence, System::nanoTime, lastDefinition)
+                ? new SessionSource(dialler, prefix, silence, request, System::nanoTime, lastDefinition)
                 : null;
     }
 

@@ -53,9 +53,8 @@ public final class StoreLease implements AutoCloseable {
                         ? null
                         : store.sessions(
                                 settings.text(ConnectionProperty.TABLE_PREFIX),
-                                Duration.ofSeconds(Math.min(
-                                        settings.number(ConnectionProperty.SILENCE_TIMEOUT),
-                                        settings.number(ConnectionProperty.REQUEST_TIMEOUT))));
+                                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
+                                Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
         RemoteSession remote = source == null ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
@@ -68,7 +67,7 @@ public final class StoreLease implements AutoCloseable {
     /** Whether the store answers; reads no items. */
     public boolean answers() {
         try {
-            store.items().listTables();
+            store.items().ping();
             return true;
         } catch (StoreException refused) {
             // Who refuses answers, too.

@@ -43,11 +43,10 @@ public enum StatementKind {
                 || plan instanceof Plan.Locking) {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting
-                || plan instanceof Plan.SettingTimeZone
-                || plan instanceof Plan.SettingTimeout
+                || plan instanceof Plan.ChangingSettings
+                || plan instanceof Plan.OfPort
                 || plan instanceof Plan.LockingTables
-                || plan instanceof Plan.SettingConstraints
-                || plan instanceof Plan.WithoutEffect) {
+                || plan instanceof Plan.SettingConstraints) {
             return TRANSACTING;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;

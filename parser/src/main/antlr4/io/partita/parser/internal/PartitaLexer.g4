@@ -19,7 +19,32 @@ options {
 // RESET_OPTIONS is the RESET of ALTER TABLE t RESET (fillfactor).
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
+// Those from CHAIN to TEMPORARY are given by SessionWords.
 tokens {
+    CHAIN,
+    RESET,
+    SESSION,
+    CHARACTERISTICS,
+    SET_CONFIG,
+    LOCK,
+    ACCESS,
+    EXCLUSIVE,
+    MODE,
+    DECLARE,
+    CURSOR,
+    SCROLL,
+    INSENSITIVE,
+    ASENSITIVE,
+    HOLD,
+    MOVE,
+    FORWARD,
+    CLOSE,
+    DEALLOCATE,
+    PREPARE,
+    DISCARD,
+    PLANS,
+    TEMP,
+    TEMPORARY,
     QUERY_OPEN,
     SELECT_VALUE,
     COPY,

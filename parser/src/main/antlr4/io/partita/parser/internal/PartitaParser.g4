@@ -10,7 +10,7 @@ options {
     tokenVocab = PartitaLexer;
 }
 
-import Definitions;
+import Definitions, Sessions;
 
 text
     : statement SEMICOLON* EOF
@@ -647,8 +647,14 @@ setTransaction
     ;
 
 modes
-    : isolation (COMMA? READ (ONLY | WRITE))?
-    | READ (ONLY | WRITE) (COMMA? isolation)?
+    : transactionMode (COMMA? transactionMode)*
+    ;
+
+// A transaction that only reads never has a conflict, so each is deferrable.
+transactionMode
+    : isolation
+    | READ (ONLY | WRITE)
+    | NOT? DEFERRABLE
     ;
 
 isolation
@@ -656,11 +662,11 @@ isolation
     ;
 
 commit
-    : COMMIT (TRANSACTION | WORK)?
+    : COMMIT (TRANSACTION | WORK)? (AND NO? CHAIN)?
     ;
 
 rollback
-    : ROLLBACK (TRANSACTION | WORK)? (TO SAVEPOINT? identifier)?
+    : ROLLBACK (TRANSACTION | WORK)? (TO SAVEPOINT? identifier | AND NO? CHAIN)?
     ;
 
 savepoint

@@ -66,7 +66,7 @@ final class ColumnBuilder {
             Position position = type.position();
             identity = identity.or(
                     () -> Optional.of(new Identity(Generation.BY_DEFAULT, Numbering.none(position), position)));
-            type = new TypeName(SERIAL_TYPES.get(type.name()), List.of(), position);
+            type = new TypeName(SERIAL_TYPES.get(type.name()), List.of(), position).standingFor(type.name());
         }
         last(clauses, clause -> clause.storage)
                 .filter(word -> !STORAGES.contains(Words.upperCase(source.text(word))))

@@ -237,8 +237,9 @@ final class DefinitionBuilder {
 
     Statement comment(PartitaParser.CommentContext context) {
         return new Statement.Comment(
-                name(context.identifier(0)),
-                Optional.ofNullable(context.identifier(1)).map(this::name),
+                name(context.table),
+                Optional.ofNullable(context.ofColumn).map(this::name),
+                Optional.ofNullable(context.ofConstraint).map(this::name),
                 Optional.ofNullable(context.STRING())
                         .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
                 source.position(context));

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForeignStatements {
     private static final int WORDS = 64;
-    private static final Set<Integer> QUICK =
-            Set.of(PartitaLexer.INSERT, PartitaLexer.UPDATE, PartitaLexer.DELETE, PartitaLexer.WITH);
-    private static final Pattern ENDING = Pattern.compile("(END|ABORT)( WORK| TRANSACTION)? ");
+    private static final Set<Integer> QUICK = Set.of(
+            PartitaLexer.SELECT, PartitaLexer.INSERT, PartitaLexer.UPDATE, PartitaLexer.DELETE, PartitaLexer.WITH);
+
     private static final Pattern RIGHTS =
             Pattern.compile("(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) .* ", Pattern.DOTALL);
 
@@ -24,27 +24,15 @@ final class ForeignStatements {
     private static final Pattern EXTENSION = Pattern.compile(
             "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST)\"? .*");
 
-    /** The settings agree with what Partita does, or concern what it does not have. */
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             String.join(
                     "|",
-                    "SET( SESSION| LOCAL)? CLIENT_ENCODING (=|TO) '?(UTF-?8|UNICODE)'? ",
-                    "SET NAMES '?UTF8.*",
-                    "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS (=|TO) '?ON'? ",
-                    "SET( SESSION| LOCAL)? (TRANSACTION|IDLE_IN_TRANSACTION_SESSION)_TIMEOUT (=|TO) (\\S+|'[^']*') ",
-                    "SET( SESSION| LOCAL)? (SEARCH_PATH (=|TO)|SCHEMA) (['\"]*(\\$USER|PG_CATALOG)['\"]? ?, ?)*(['\"]?PUBLIC\\b.*|DEFAULT |'' )",
-                    "RESET (SEARCH_PATH|CLIENT_MIN_MESSAGES) ",
-                    "SET( SESSION| LOCAL)? (APPLICATION_NAME|EXTRA_FLOAT_DIGITS|SYNCHRONOUS_COMMIT|(MAINTENANCE_)?WORK_MEM|JIT|ENABLE_\\w+) (=|TO) (\\S+|'[^']*') ",
-                    "SET( SESSION| LOCAL)? (CHECK_FUNCTION_BODIES|XMLOPTION|CLIENT_MIN_MESSAGES|ROW_SECURITY|ESCAPE_STRING_WARNING|DEFAULT_TABLESPACE"
-                            + "|DEFAULT_WITH_OIDS|DEFAULT_TABLE_ACCESS_METHOD|FOREIGN_KEY_CHECKS|UNIQUE_CHECKS|SQL_NOTES) (=|TO) \\S+ ",
-                    "SELECT SET_CONFIG \\( 'SEARCH_PATH' , '(PUBLIC)?' , FALSE \\) ",
                     "ALTER (TABLE|SEQUENCE|VIEW|SCHEMA|TYPE|DOMAIN|INDEX|DATABASE)( IF EXISTS)?( ONLY)? \\S+ OWNER TO \\S+ ",
                     "ALTER TABLE( ONLY)? \\S+ ((DIS|EN)ABLE TRIGGER USER|DISABLE ROW LEVEL SECURITY|CLUSTER ON \\S+|SET (UN)?LOGGED|SET WITHOUT (OIDS|CLUSTER)) ",
                     "ALTER TABLE( ONLY)? \\S+ (REPLICA IDENTITY( USING INDEX)?|ALTER( COLUMN)? \\S+ SET (STATISTICS|STORAGE|COMPRESSION)) \\S+ ",
                     "DROP (EXTENSION|STATISTICS|TRIGGER|RULE|FUNCTION|PROCEDURE|AGGREGATE|POLICY|MATERIALIZED VIEW) IF EXISTS .*",
-                    "SET( SESSION| LOCAL)? (INTERVALSTYLE (=|TO) '?POSTGRES'?|DATESTYLE (=|TO) '?ISO( ?, ?MDY)?'?|AUTHORIZATION DEFAULT) ",
                     "ALTER TABLE \\S+ (DIS|EN)ABLE KEYS ",
-                    "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
+                    "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT \\S+ ON DOMAIN(?! IS )|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
                     "CREATE SCHEMA( IF NOT EXISTS)? \"?PUBLIC\"? ",
                     "(ANALYZE|VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
                     "ALTER (TABLE|INDEX)( ONLY)? \\S+ RESET \\(( (FILLFACTOR|AUTOVACUUM_\\w+) [,)])+ ",
@@ -60,7 +48,7 @@ final class ForeignStatements {
     }
 
     /**
-     * The statement if it has no effect, sets the time zone or concerns locks, or null if it is left to the grammar.
+     * The statement if it has no effect, or null if it is left to the grammar.
      *
      * @throws SyntaxFailure if it is one that Partita refuses
      */
@@ -69,7 +57,7 @@ final class ForeignStatements {
         if (isOnlyComment(source, tokens)) {
             return new Statement.Empty(new Position(1, 1, 0, source.text().length()));
         }
-        if (QUICK.contains(first) || (first == PartitaLexer.SELECT && tokens.type(3) != PartitaLexer.STRING)) {
+        if (QUICK.contains(first)) {
             return null;
         }
         int end = 0;
@@ -86,21 +74,9 @@ final class ForeignStatements {
             // Only a pattern with an open end may match a statement that was not read to its end.
             written.append("… … ");
         }
-        Statement setting = first == PartitaLexer.SHOW
-                ? ShownSettings.recognize(source, tokens, written.toString(), end)
-                : TimeZoneSetting.recognize(source, tokens, written.toString(), end);
-        if (setting != null) {
-            return setting;
-        }
+
         String words = Words.upperCase(written.toString());
-        if (ENDING.matcher(words).matches() && tokens.type(end + 1) == Token.EOF) {
-            Position whole = source.position(tokens.get(0), tokens.get(end - 1));
-            return first == PartitaLexer.END ? new Statement.Commit(whole) : new Statement.Rollback(whole);
-        }
-        Statement ofLocks = new LockStatements(source, tokens, end).recognize(words);
-        if (ofLocks != null) {
-            return ofLocks;
-        }
+
         Optional<String> reason = reason(words);
         boolean isAlone = tokens.type(end + 1) == Token.EOF;
         if (reason.isEmpty() && !WITHOUT_EFFECT.matcher(words).matches()) {

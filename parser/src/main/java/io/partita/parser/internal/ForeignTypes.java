@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reduces the types of PostgreSQL, H2, MySQL and Oracle to the ones that the binder knows. */
 final class ForeignTypes {
@@ -44,7 +45,20 @@ final class ForeignTypes {
     private static final Map<String, String> UNSIGNED =
             Map.of("TINYINT", "SMALLINT", "SMALLINT", "INTEGER", "INT", "BIGINT", "INTEGER", "BIGINT");
 
+    private static final Set<String> OF_POSTGRESQL =
+            Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT", "OID", "MONEY", "BIT");
+
     private ForeignTypes() {}
+
+    /** Lets a reduced type remember a name that PostgreSQL's catalog would report. */
+    static TypeName aliased(TypeName reduced, TypeName written) {
+        if (written.name().equals("BIT") && written.arguments().size() == 1) {
+            return reduced.standingFor("BIT(" + written.arguments().get(0) + ")");
+        }
+        return OF_POSTGRESQL.contains(written.name()) && written.arguments().isEmpty()
+                ? reduced.standingFor(written.name())
+                : reduced;
+    }
 
     /** @param entries each a type and its other names */
     private static Map<String, String> byName(String[]... entries) {

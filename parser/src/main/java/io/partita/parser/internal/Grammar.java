@@ -1,5 +1,6 @@
 package io.partita.parser.internal;
 
+import java.util.function.Function;
 import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.atn.PredictionMode;
@@ -16,28 +17,36 @@ final class Grammar {
     private Grammar() {}
 
     static PartitaParser.TextContext parse(Source source, TokenList tokens) {
+        return parse(tokens, PartitaParser::text, mistake -> new Diagnosis(source, tokens).explain(mistake));
+    }
+
+    static <T> T parse(
+            TokenList tokens, Function<PartitaParser, T> rule, Function<Expectations.Mistake, SyntaxFailure> explain) {
         PartitaParser parser = new PartitaParser(tokens);
         parser.removeErrorListeners();
         parser.setTrimParseTree(tokens.size() > MANY_TOKENS);
         parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
         try {
-            return parser.text();
+            return rule.apply(parser);
         } catch (ParseCancellationException e) {
-            return parseCarefully(source, tokens, parser);
+            return parseCarefully(parser, rule, explain);
         }
     }
 
-    private static PartitaParser.TextContext parseCarefully(Source source, TokenList tokens, PartitaParser parser) {
+    private static <T> T parseCarefully(
+            PartitaParser parser,
+            Function<PartitaParser, T> rule,
+            Function<Expectations.Mistake, SyntaxFailure> explain) {
         FirstMistake mistake = new FirstMistake();
         parser.reset();
         parser.setErrorHandler(mistake);
         parser.getInterpreter().setPredictionMode(PredictionMode.LL);
         try {
-            return parser.text();
+            return rule.apply(parser);
         } catch (ParseCancellationException e) {
             if (e.getCause() instanceof RecognitionException cause) {
-                throw new Diagnosis(source, tokens).explain(mistake.find(parser, cause));
+                throw explain.apply(mistake.find(parser, cause));
             }
             throw e;
         }

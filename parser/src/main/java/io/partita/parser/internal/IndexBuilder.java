@@ -19,7 +19,7 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/** Indexes. What only chooses among structures that find the same rows leaves no trace: directions, methods, prefixes. */
+/** Indexes. What only chooses among structures that find the same rows leaves no trace: methods and prefixes. */
 final class IndexBuilder {
     private static final Set<String> DIRECTIONS = Set.of("ASC", "DESC");
     private static final Set<String> METHODS = Set.of("BTREE", "HASH", "BRIN");
@@ -104,7 +104,18 @@ final class IndexBuilder {
                         .filter(type -> !DIRECTIONS.contains(type.name())
                                 && !type.name().matches("(?i).*_OPS\"?")),
                 Optional.ofNullable(context.keyRole()).map(ColumnBuilder::keyRole),
+                order(context),
                 source.position(context));
+    }
+
+    /** The words of the direction that are not the default. A direction without a type before it is parsed as a type. */
+    private Optional<String> order(PartitaParser.IndexColumnContext context) {
+        if (context.DESC() != null
+                || (context.typeName() != null
+                        && builders.names().type(context.typeName()).name().equals("DESC"))) {
+            return Optional.of(context.LAST() == null ? "DESC" : "DESC NULLS LAST");
+        }
+        return context.FIRST() == null ? Optional.empty() : Optional.of("NULLS FIRST");
     }
 
     private Expression value(PartitaParser.IndexColumnContext context) {

@@ -146,6 +146,9 @@ final class NameBuilder {
         }
         TypeName written = new TypeName(words.toString(), arguments, source.position(context));
         TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
+        if (context.getParent() instanceof PartitaParser.ColumnTypeContext) {
+            type = ForeignTypes.aliased(type, written);
+        }
         return context.ARRAY_BRACKETS() == null ? type : type.array();
     }
 

@@ -71,19 +71,14 @@ final class StatementBuilder {
             case PartitaParser.RULE_describe ->
                 new Describe(name(((PartitaParser.DescribeContext) statement).identifier()), position);
             case PartitaParser.RULE_begin -> begin((PartitaParser.BeginContext) statement, position);
-            case PartitaParser.RULE_setTransaction -> {
-                PartitaParser.ModesContext modes = ((PartitaParser.SetTransactionContext) statement).modes();
-                yield new Statement.SetTransaction(
-                        modes.READ() == null ? Optional.empty() : Optional.of(modes.ONLY() != null),
-                        isolation(modes),
-                        position);
-            }
+            case PartitaParser.RULE_setTransaction ->
+                modes(((PartitaParser.SetTransactionContext) statement).modes(), position);
             case PartitaParser.RULE_setConstraints -> {
                 PartitaParser.SetConstraintsContext set = (PartitaParser.SetConstraintsContext) statement;
                 yield new Statement.SetConstraints(
                         builders.names().names(set.identifier()), set.DEFERRED() != null, position);
             }
-            case PartitaParser.RULE_commit -> new Commit(position);
+            case PartitaParser.RULE_commit -> new Commit(chains(statement), position);
             case PartitaParser.RULE_rollback -> rollback((PartitaParser.RollbackContext) statement);
             case PartitaParser.RULE_savepoint ->
                 new Savepoint(name(((PartitaParser.SavepointContext) statement).identifier()), position);
@@ -203,7 +198,7 @@ final class StatementBuilder {
     private Statement rollback(PartitaParser.RollbackContext context) {
         Position position = source.position(context);
         return context.identifier() == null
-                ? new Rollback(position)
+                ? new Rollback(chains(context), position)
                 : new RollbackTo(name(context.identifier()), position);
     }
 
@@ -211,15 +206,30 @@ final class StatementBuilder {
         return builders.names().name(context);
     }
 
-    private static Begin begin(PartitaParser.BeginContext context, Position position) {
-        PartitaParser.ModesContext modes = context.modes();
-        return modes == null
-                ? new Begin(false, Optional.empty(), position)
-                : new Begin(modes.ONLY() != null, isolation(modes), position);
+    private static boolean chains(ParserRuleContext ending) {
+        return ending.stop.getType() == PartitaParser.CHAIN && ending.getToken(PartitaParser.NO, 0) == null;
     }
 
-    private static Optional<Statement.IsolationLevel> isolation(PartitaParser.ModesContext modes) {
-        return Optional.ofNullable(modes.isolation()).map(StatementBuilder::level);
+    private static Begin begin(PartitaParser.BeginContext context, Position position) {
+        if (context.modes() == null) {
+            return new Begin(Optional.empty(), Optional.empty(), position);
+        }
+        Statement.SetTransaction modes = modes(context.modes(), position);
+        return new Begin(modes.readOnly(), modes.isolation(), position);
+    }
+
+    /** Of two modes of one kind, the last counts. */
+    static Statement.SetTransaction modes(PartitaParser.ModesContext modes, Position position) {
+        Optional<Boolean> readOnly = Optional.empty();
+        Optional<Statement.IsolationLevel> isolation = Optional.empty();
+        for (PartitaParser.TransactionModeContext mode : modes.transactionMode()) {
+            if (mode.isolation() != null) {
+                isolation = Optional.of(level(mode.isolation()));
+            } else if (mode.READ() != null) {
+                readOnly = Optional.of(mode.ONLY() != null);
+            }
+        }
+        return new Statement.SetTransaction(readOnly, isolation, position);
     }
 
     private static Statement.IsolationLevel level(PartitaParser.IsolationContext context) {

@@ -18,6 +18,9 @@ final class UnsupportedStatements {
             new Refused(
                     OBJECT + "(FUNCTION|ALIAS|AGGREGATE|OPERATOR|CAST|(PROCEDURAL )?LANGUAGE) .*",
                     "stored functions are not supported" + APPLICATION),
+            new Refused(
+                    "(PREPARE|EXECUTE) .*",
+                    "PREPARE and EXECUTE are not supported as statements; use the prepared statements of your driver"),
             new Refused(OBJECT + "PROCEDURE .*|CALL .*", "stored procedures are not supported" + APPLICATION),
             new Refused(
                     "(" + OBJECT + "|" + ALTER_TABLE + "(EN|DIS)ABLE (ALWAYS |REPLICA )?)(TRIGGER|RULE) (?!ALL ).*",
@@ -38,7 +41,7 @@ final class UnsupportedStatements {
                     "temporary tables, views and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
             new Refused(
                     OBJECT
-                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*|SET( SESSION| LOCAL)? (SEARCH_PATH|SCHEMA) .*",
+                            + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*",
                     "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
             new Refused(
@@ -54,13 +57,7 @@ final class UnsupportedStatements {
             new Refused(ALTER_TABLE + "(NO )?INHERIT .*", INHERITANCE),
             new Refused(
                     "ALTER [^']* (AT|DE)TACH PARTITION .*|CREATE TABLE( IF NOT EXISTS)? \\S+ PARTITION OF .*",
-                    PARTITIONS),
-            new Refused(
-                    "SET( SESSION| LOCAL)? STANDARD_CONFORMING_STRINGS .*",
-                    "standard_conforming_strings = off is not supported; write text with backslash escapes as E'..'"),
-            new Refused(
-                    "SET( SESSION| LOCAL)? SESSION_REPLICATION_ROLE .*",
-                    "session_replication_role is not supported; use ALTER TABLE .. DISABLE TRIGGER ALL"));
+                    PARTITIONS));
 
     private record Refused(Pattern words, String message) {
         Refused(String words, String message) {

@@ -4,6 +4,7 @@ import io.partita.parser.internal.TokenCursor;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,7 @@ public final class ScriptReader {
     private final String text;
     private final TokenCursor tokens;
 
-    /** A statement without its semicolon and the comments around it, and the offset at which it begins. */
+    /** A token, or a statement without its semicolon and the comments around it, and the offset at which it begins. */
     public record Piece(String text, int offset) {}
 
     public ScriptReader(String text) {
@@ -68,6 +69,13 @@ public final class ScriptReader {
         return "";
     }
 
+    /** Returns the tokens of a text that stand outside of comments. */
+    public static Stream<Piece> tokens(String text) {
+        ScriptReader reader = new ScriptReader(text);
+        return Stream.generate(() -> reader.advance() ? new Piece(reader.token(), reader.tokens.start()) : null)
+                .takeWhile(Objects::nonNull);
+    }
+
     /** The offset after the word that was read last. */
     public int offset() {
         return tokens.end();
@@ -75,13 +83,19 @@ public final class ScriptReader {
 
     /** Returns a text with replacements for some of its tokens. */
     public static String replace(String text, Map<String, String> replacements) {
+        return replace(text, token -> replacements.getOrDefault(token, token));
+    }
+
+    /** Returns a text in which each token outside of comments has been edited. */
+    public static String replace(String text, UnaryOperator<String> edit) {
         ScriptReader reader = new ScriptReader(text);
         StringBuilder result = new StringBuilder();
-        for (int copied = 0; reader.advance(); copied = reader.offset()) {
-            String token = reader.token();
-            result.append(text, copied, reader.tokens.start()).append(replacements.getOrDefault(token, token));
+        int copied = 0;
+        while (reader.advance()) {
+            result.append(text, copied, reader.tokens.start()).append(edit.apply(reader.token()));
+            copied = reader.offset();
         }
-        return result.toString();
+        return result.append(text, copied, text.length()).toString();
     }
 
     private String token() {

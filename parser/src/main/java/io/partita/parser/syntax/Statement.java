@@ -42,13 +42,37 @@ public sealed interface Statement extends Node {
         }
     }
 
-    /**
-     * {@code SET lock_timeout} or {@code SET statement_timeout}.
-     *
-     * @param millis 0 for no limit; empty for DEFAULT
-     */
-    record SetTimeout(boolean isOfStatements, Optional<Long> millis, boolean endsWithTransaction, Position position)
-            implements Statement {}
+    /** SET and RESET. RESET ALL has no values. */
+    record SetSettings(List<SettingValue> values, boolean isLocal, Position position) implements Statement {
+        public SetSettings {
+            values = List.copyOf(values);
+        }
+    }
+
+    /** The name of a setting in lower case, and its new value, which is empty for DEFAULT. */
+    record SettingValue(String name, Optional<String> value) {}
+
+    /** SHOW of one setting, whose name is in lower case, or SHOW ALL. */
+    record ShowSetting(Optional<String> name, Position position) implements Statement {}
+
+    /** DECLARE. The text of its query ends where the statement does. */
+    record DeclareCursor(String name, boolean isHeld, String query, Position position) implements Statement {}
+
+    /** FETCH, or MOVE, which skips the rows. */
+    record FetchCursor(String name, long count, boolean skips, Position position) implements Statement {}
+
+    /** CLOSE, DEALLOCATE and DISCARD. Without a name, all objects of the kind go. */
+    record Discard(Discarded what, Optional<String> name, Position position) implements Statement {}
+
+    /** What a session gives up. */
+    enum Discarded {
+        CURSORS,
+        STATEMENTS,
+        SEQUENCES,
+        PLANS,
+        TEMPORARY,
+        ALL
+    }
 
     /** {@code EXISTS (SELECT …)} as a statement of its own: the condition check of a transaction. */
     record ExistsCheck(Query query, Position position) implements Statement {}
@@ -478,7 +502,8 @@ public sealed interface Statement extends Node {
      *
      * @param type may be given where the table does not declare the column
      */
-    record IndexColumn(Expression value, Optional<TypeName> type, Optional<KeyRole> key, Position position)
+    record IndexColumn(
+            Expression value, Optional<TypeName> type, Optional<KeyRole> key, Optional<String> order, Position position)
             implements Node {}
 
     /** {@code PROJECTION ALL | KEYS | INCLUDE (…)}. */
@@ -524,8 +549,13 @@ public sealed interface Statement extends Node {
         }
     }
 
-    /** {@code COMMENT ON TABLE table IS 'text'}, or {@code ON COLUMN table.column}; {@code IS NULL} has no text. */
-    record Comment(Identifier table, Optional<Identifier> column, Optional<String> text, Position position)
+    /** {@code COMMENT ON TABLE table IS 'text'}, {@code ON COLUMN table.column} or {@code ON CONSTRAINT name ON table}; {@code IS NULL} has no text. */
+    record Comment(
+            Identifier table,
+            Optional<Identifier> column,
+            Optional<Identifier> constraint,
+            Optional<String> text,
+            Position position)
             implements Statement {}
 
     /** {@code ALTER INDEX index RENAME TO name}. */
@@ -543,12 +573,7 @@ public sealed interface Statement extends Node {
     record CheckTable(Identifier table, Position position) implements Statement {}
 
     /** A statement of a dump that has nothing to act on, such as {@code SET client_encoding}, as it was written. */
-    record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {
-        /** Whether it concerns the session. All others stand for definitions. */
-        public boolean isSetting() {
-            return text.matches("(?is)(SET|RESET|SELECT)\\b.*");
-        }
-    }
+    record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {}
 
     /**
      * CREATE VIEW.
@@ -712,14 +737,12 @@ public sealed interface Statement extends Node {
 
     record Describe(Identifier table, Position position) implements Statement {}
 
-    record Begin(boolean readOnly, Optional<IsolationLevel> isolation, Position position) implements Statement {}
-
-    /** SET TRANSACTION. At least one of its modes is present. */
-    record SetTransaction(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
+    record Begin(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
             implements Statement {}
 
-    /** SET TIME ZONE. The zone is empty for DEFAULT and LOCAL. */
-    record SetTimeZone(Optional<String> zone, boolean endsWithTransaction, Position position) implements Statement {}
+    /** SET TRANSACTION.  */
+    record SetTransaction(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
+            implements Statement {}
 
     /** SET CONSTRAINTS. ALL has no names. */
     record SetConstraints(List<Identifier> names, boolean defers, Position position) implements Statement {
@@ -736,9 +759,9 @@ public sealed interface Statement extends Node {
         SERIALIZABLE
     }
 
-    record Commit(Position position) implements Statement {}
+    record Commit(boolean chains, Position position) implements Statement {}
 
-    record Rollback(Position position) implements Statement {}
+    record Rollback(boolean chains, Position position) implements Statement {}
 
     record Savepoint(Identifier name, Position position) implements Statement {}
 

@@ -11,16 +11,22 @@ import java.util.Optional;
  * @param name the words in upper case, joined by one space; or one name in double quotes
  * @param arguments the numbers in parentheses; empty for none
  * @param element of an array, whose name is LIST
+ * @param alias PostgreSQL's name for the type of a column, such as INET or SERIAL, if this type stands in for it
  */
-public record TypeName(String name, List<Integer> arguments, Optional<TypeName> element, Position position)
+public record TypeName(
+        String name, List<Integer> arguments, Optional<TypeName> element, Optional<String> alias, Position position)
         implements Node {
     public TypeName(String name, List<Integer> arguments, Position position) {
-        this(name, arguments, Optional.empty(), position);
+        this(name, arguments, Optional.empty(), Optional.empty(), position);
     }
 
     /** An array of this type. */
     public TypeName array() {
-        return new TypeName("LIST", List.of(), Optional.of(this), position);
+        return new TypeName("LIST", List.of(), Optional.of(this), Optional.empty(), position);
+    }
+
+    public TypeName standingFor(String written) {
+        return new TypeName(name, arguments, element, Optional.of(written), position);
     }
 
     public TypeName {

@@ -24,6 +24,10 @@ public final class ClientSocket {
 
     private static final int READ_BYTES = 8 << 10;
     private static final int WRITE_BYTES = 64 << 10;
+
+    /** A blocked write ends only when much of this buffer is free, so with the kernel's megabytes a slow reader would seem to have stalled. */
+    private static final int SEND_BUFFER_BYTES = 128 << 10;
+
     private static final long NOT_WAITING = Long.MIN_VALUE;
 
     /** The session of a machine that has vanished ends after a minute. */
@@ -58,6 +62,7 @@ public final class ClientSocket {
     public void configure() throws IOException {
         plain.setTcpNoDelay(true);
         plain.setKeepAlive(true);
+        plain.setSendBufferSize(SEND_BUFFER_BYTES);
         for (Map.Entry<SocketOption<Integer>, Integer> option : KEEP_ALIVE.entrySet()) {
             if (plain.supportedOptions().contains(option.getKey())) {
                 plain.setOption(option.getKey(), option.getValue());

@@ -3,6 +3,7 @@ package io.partita.pgwire.query;
 import io.partita.jdbc.statement.StatementKind;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
+import io.partita.parser.syntax.Statement;
 import io.partita.pgwire.frame.ErrorResponse;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.value.ResultField;
@@ -15,12 +16,15 @@ import io.partita.planner.model.session.Execution;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A parsed statement: one of the planner, a command of the session, or DECLARE, which is both. */
 final class ClientStatement {
     /** About what a plan takes for a character of its text. */
     private static final long CHARACTER_BYTES = 16;
+
+    private static final Set<String> OF_PROTOCOL = Set.of("DECLARE CURSOR", "FETCH", "MOVE", "PREPARE", "EXECUTE");
 
     private final ClientSession session;
     private final String text;
@@ -40,32 +44,42 @@ final class ClientStatement {
         this.session = session;
         this.text = text;
         this.tag = CommandTag.of(text);
-        this.command = SessionCommands.recognize(text, tag, session);
+
         if (!text.isEmpty() && !tag.words().equals("COMMIT") && !tag.words().equals("ROLLBACK")) {
             session.connection().requireNotAborted();
         }
-        String planned = command == null ? text : command.query();
-        PreparedQuery written = planned.isEmpty() ? null : session.prepare(planned);
+        // Pools send UNLISTEN to clean a session, which listens to nothing.
+        PreparedQuery written = text.isEmpty() || tag.words().equals("UNLISTEN") ? null : prepare();
+        this.command = written == null ? null : SessionCommands.of(written, tag, session);
+        if (command != null) {
+            written = command.query().isEmpty() ? null : session.prepare(command.query());
+        }
         this.parameters =
                 new StatementParameters(written, declared, session.connection().types());
         this.query = written == null ? null : parameters.typed(written, session);
     }
 
-    /** Fails for a syntax error. Other refusals wait until the statements before this one have run. */
-    static void checkSyntax(ClientSession session, String text) throws SQLException {
+    /** The port has PostgreSQL's own code for what it leaves out of cursors and prepared statements. */
+    private PreparedQuery prepare() throws SQLException {
         try {
-            SessionCommand command = SessionCommands.recognize(text, CommandTag.of(text), session);
-            String planned = command == null ? text : command.query();
-            if (!planned.isEmpty()) {
-                StatementParser.parsePostgresql(planned);
+            return session.prepare(text);
+        } catch (QueryException refusal) {
+            if (refusal.code() == QueryErrorCode.NOT_SUPPORTED && OF_PROTOCOL.contains(tag.words())) {
+                throw WireError.NOT_SUPPORTED.of(String.valueOf(refusal.getMessage()), refusal);
+            }
+            throw refusal;
+        }
+    }
+
+    /** Fails for a syntax error. Other refusals wait until the statements before this one have run. */
+    static void checkSyntax(String text) {
+        try {
+            if (StatementParser.parsePostgresql(text) instanceof Statement.DeclareCursor declare) {
+                StatementParser.parsePostgresql(SessionCommands.placedQuery(declare));
             }
         } catch (SyntaxException malformed) {
             if (!malformed.isUnsupported()) {
                 throw QueryException.of(QueryErrorCode.SYNTAX, malformed.getMessage(), malformed);
-            }
-        } catch (SQLException refusal) {
-            if (WireError.SYNTAX.state().equals(refusal.getSQLState())) {
-                throw refusal;
             }
         }
     }

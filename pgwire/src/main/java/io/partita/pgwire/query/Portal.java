@@ -131,7 +131,8 @@ final class Portal {
         Plan plan = query.lastPlan();
         if (plan instanceof Plan.Transacting control) {
             tag = session.connection().isAborted() ? ROLLED_BACK : tag;
-            if (session.block().execute(control, statement.text())) {
+            if (session.block().execute(control)) {
+                session.connection().warnOfRollback(execution);
                 return 0;
             }
         } else {
@@ -142,7 +143,9 @@ final class Portal {
                 : StatementKind.of(plan) == StatementKind.TRANSACTING)) {
             session.settings().costs().requireAllowance();
         }
-        if (plan instanceof Plan.CopyingIn) {
+        if (plan instanceof Plan.ChangingSettings change) {
+            session.settings().requireAllowed(change);
+        } else if (plan instanceof Plan.CopyingIn) {
             return CopyInput.load(session, query, execution);
         } else if (plan instanceof Plan.CopyingOut copy) {
             return CopyExport.send(session, copy, execution);

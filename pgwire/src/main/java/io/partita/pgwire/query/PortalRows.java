@@ -8,6 +8,7 @@ import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.session.service.SessionLimits;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -107,9 +108,12 @@ final class PortalRows implements AutoCloseable {
 
     private @Nullable AttributeValue[] current() {
         @Nullable AttributeValue[] row = new AttributeValue[fields.size()];
+        long bytes = 0;
         for (int i = 0; i < row.length; i++) {
             int column = columns == null ? i : columns[i];
             row[i] = column < 0 ? null : cursor.value(column);
+            bytes += HeapSize.of(row[i]);
+            SessionLimits.checkRow(bytes);
         }
         return row;
     }

@@ -140,7 +140,7 @@ public final class QueryLoop implements AutoCloseable {
             session.activity().requireNotStopped();
             Piece piece = statements.next();
             offset = piece.offset();
-            ClientStatement.checkSyntax(session, piece.text());
+            ClientStatement.checkSyntax(piece.text());
         }
     }
 

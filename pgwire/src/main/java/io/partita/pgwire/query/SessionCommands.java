@@ -3,165 +3,95 @@ package io.partita.pgwire.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.parser.syntax.Statement;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.frame.WireError;
-import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.value.ResultField;
 import io.partita.pgwire.value.WireType;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionZones;
+import io.partita.planner.model.session.Setting;
+import io.partita.planner.model.session.SettingChange;
 import io.partita.planner.model.type.ValueForm;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the statements about a session of the protocol, which the planner does not know. */
+/** The statements that the port executes itself, because they concern its cursors, prepared statements and properties. */
 final class SessionCommands {
-    static final String NAME = "(?<name>[\\p{L}_][\\p{L}\\d_$.]*+|\"(?:[^\"]|\"\")++\")";
-
-    private static final Pattern SET =
-            form("SET (?:SESSION |(?<local>LOCAL) )?" + NAME + "(?:\\s*+=\\s*+| TO\\b\\s*+)(?<value>.+)");
-    private static final Pattern SET_CONFIG = form(
-            "SELECT (?:pg_catalog\\.)?set_config\\s*\\(\\s*'(?<name>[\\w.]+)'\\s*,\\s*(?<value>'(?:[^']|'')*+')\\s*,\\s*(?<local>true|false)\\s*\\)");
-    private static final Pattern ONE_NAME = form("(?:DEALLOCATE PREPARE|\\w+) " + NAME);
-    private static final Pattern CHARACTERISTICS = form(
-            "SET SESSION CHARACTERISTICS AS TRANSACTION(?:,? (?:ISOLATION LEVEL (?<level>SERIALIZABLE|\\w+ \\w+)|READ (?<access>ONLY|WRITE))){1,2}");
-
     private SessionCommands() {}
 
-    /** A pattern in which a blank stands for any white space. */
-    static Pattern form(String pattern) {
-        return Pattern.compile(pattern.replace(" ", "\\s++"), Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-    }
-
-    /** The command, or null if the statement is the planner's. */
-    static @Nullable SessionCommand recognize(String text, CommandTag tag, ClientSession session) throws SQLException {
-        NamedObjects objects = session.objects();
-        return switch (tag.words()) {
-            case "SET" -> set(text, session);
-            case "RESET" -> reset(onlyName(text).toLowerCase(Locale.ROOT), session.settings());
-            case "SHOW" ->
-                ClientSettings.isProperty(onlyName(text))
-                        ? new OneText(
-                                session.out(),
-                                onlyName(text),
-                                () -> session.settings().propertyValue(onlyName(text)))
-                        : null;
-            case "SELECT" -> setConfig(text, session);
-            case "DECLARE CURSOR" -> CursorCommands.declare(text, session);
-            case "FETCH", "MOVE" -> CursorCommands.fetch(text, session);
-            case "CLOSE CURSOR" ->
-                SessionCommand.of(() -> {
-                    objects.portal(requiredName(text));
-                    objects.closePortal(requiredName(text));
-                });
-            case "CLOSE CURSOR ALL" -> SessionCommand.of(objects::closePortals);
-            case "DEALLOCATE" ->
-                SessionCommand.of(() -> {
-                    objects.statement(requiredName(text));
-                    objects.closeStatement(requiredName(text));
-                });
-            case "DEALLOCATE ALL" -> SessionCommand.of(objects::closeStatements);
-            case "DISCARD ALL" -> SessionCommand.of(() -> discardAll(session));
-            case "DISCARD SEQUENCES" -> SessionCommand.of(session.connection()::forgetDrawnNumbers);
-            // Pools send these to clean a session, which has no such things of its own.
-            case "DISCARD TEMP", "DISCARD TEMPORARY", "DISCARD PLANS", "UNLISTEN" -> portal -> 0;
-            case "PREPARE", "EXECUTE" ->
-                throw WireError.NOT_SUPPORTED.of(
-                        "PREPARE and EXECUTE are not supported as statements; use the prepared statements of your driver");
-            default -> null;
-        };
-    }
-
-    static String name(Matcher command) {
-        String name = command.group("name");
-        return name.startsWith("\"") ? unquoted(name) : name.toLowerCase(Locale.ROOT);
-    }
-
-    private static String unquoted(String text) {
-        String quote = text.substring(0, 1);
-        return "'\"".contains(quote) && text.length() > 1 && text.endsWith(quote)
-                ? text.substring(1, text.length() - 1).replace(quote + quote, quote)
-                : text;
-    }
-
-    private static String onlyName(String text) {
-        Matcher command = ONE_NAME.matcher(text);
-        return command.matches() ? name(command) : "";
-    }
-
-    private static String requiredName(String text) throws SQLException {
-        String name = onlyName(text);
-        if (name.isEmpty()) {
-            throw WireError.SYNTAX.of("the statement takes one name, or ALL");
+    /** Returns the command of a prepared statement, or null if the connection executes it. */
+    static @Nullable SessionCommand of(PreparedQuery query, CommandTag tag, ClientSession session) {
+        if (query.lastPlan() instanceof Plan.ChangingSettings plan && tag.hasCount()) {
+            return new OneText(session.out(), "set_config", () -> setConfig(query, plan, session));
         }
-        return name;
-    }
+        Statement statement = query.lastPlan() instanceof Plan.OfPort plan ? plan.statement() : null;
+        if (statement instanceof Statement.ShowSetting show) {
+            String name = show.name().orElseThrow();
+            return new OneText(session.out(), name, () -> session.settings().propertyValue(name));
+        } else if (statement instanceof Statement.DeclareCursor declare) {
 
-    private static @Nullable SessionCommand set(String text, ClientSession session) throws SQLException {
-        ClientSettings settings = session.settings();
-        Matcher modes = CHARACTERISTICS.matcher(text);
-        if (modes.matches()) {
-            return SessionCommand.of(() -> {
-                if (modes.group("level") != null) {
-                    settings.set(
-                            ClientSettings.DEFAULT_ISOLATION,
-                            modes.group("level").replaceAll("\\s+", " "),
-                            false);
-                }
-                if (modes.group("access") != null) {
-                    settings.set(
-                            ClientSettings.DEFAULT_READ_ONLY,
-                            String.valueOf(modes.group("access").equalsIgnoreCase("ONLY")),
-                            false);
-                }
-            });
+            return new Declare(session, declare.name(), declare.isHeld(), placedQuery(declare));
+        } else if (statement instanceof Statement.FetchCursor fetch) {
+            return new Fetch(session.objects(), fetch.name(), fetch.count(), fetch.skips());
         }
-        Matcher set = SET.matcher(text);
-        if (!set.matches()) {
-            return null;
-        }
-        String name = name(set).toLowerCase(Locale.ROOT);
-        String value = set.group("value").equalsIgnoreCase("DEFAULT") ? null : unquoted(set.group("value"));
-        boolean isLocal = set.group("local") != null;
-        if (!ClientSettings.keeps(name) && (value != null || !settings.wasSetAtStart(name))) {
-            requireKnown(name, text, session);
-            return null;
-        }
-        return SessionCommand.of(() -> {
-            if (isLocal && !session.block().isOpen()) {
-                session.activity()
-                        .warn(WireError.NO_TRANSACTION.state(), "SET LOCAL has no effect outside a transaction");
-            }
-            settings.set(name, value, isLocal);
-        });
-    }
-
-    /** The parser reports an unknown setting as a syntax error. */
-    private static void requireKnown(String name, String text, ClientSession session) throws SQLException {
-        try {
-            session.prepare(text);
-        } catch (QueryException refused) {
-            if (refused.code() == QueryErrorCode.SYNTAX
-                    && PostgresqlSettings.of(null).stream()
-                            .noneMatch(known -> known.name().equalsIgnoreCase(name))) {
-                throw WireError.NO_SETTING.of("there is no setting " + name + "; SHOW ALL lists them");
-            }
-        }
-    }
-
-    private static @Nullable SessionCommand reset(String name, ClientSettings settings) {
-        if (name.equals("all")) {
-            return SessionCommand.of(settings::resetAll);
-        }
-        return ClientSettings.keeps(name) || settings.wasSetAtStart(name)
-                ? SessionCommand.of(() -> settings.set(name, null, false))
+        return statement instanceof Statement.Discard discard
+                ? SessionCommand.of(() -> discard(discard, session))
                 : null;
+    }
+
+    /** Returns the query of a cursor at its place in the statement, so that errors have their true positions. */
+    static String placedQuery(Statement.DeclareCursor declare) {
+        return " "
+                        .repeat(declare.position().offset()
+                                + declare.position().length()
+                                - declare.query().length())
+                + declare.query();
+    }
+
+    private static String setConfig(PreparedQuery query, Plan.ChangingSettings plan, ClientSession session)
+            throws SQLException {
+        session.settings().requireAllowed(plan);
+        Activity.Task task = session.activity().newTask();
+        task.run(() -> session.connection().execute(query, List.of(), task.execution()));
+        SettingChange change = plan.changes().get(0);
+        String value = Objects.requireNonNull(change.value());
+        return change.setting().name().equals(Setting.TIME_ZONE)
+                ? SessionZones.text(ZoneId.of(value), session.settings().options())
+                : value;
+    }
+
+    private static void discard(Statement.Discard discard, ClientSession session) throws SQLException {
+        NamedObjects objects = session.objects();
+        String name = discard.name().orElse(null);
+        switch (discard.what()) {
+            case CURSORS -> {
+                if (name == null) {
+                    objects.closePortals();
+                } else {
+                    objects.portal(name);
+                    objects.closePortal(name);
+                }
+            }
+            case STATEMENTS -> {
+                if (name == null) {
+                    objects.closeStatements();
+                } else {
+                    objects.statement(name);
+                    objects.closeStatement(name);
+                }
+            }
+            case SEQUENCES -> session.connection().forgetDrawnNumbers();
+            case ALL -> discardAll(session);
+            case PLANS, TEMPORARY -> {
+                // Pools send these to clean a session, which has no such things of its own.
+            }
+        }
     }
 
     private static void discardAll(ClientSession session) throws SQLException {
@@ -175,20 +105,28 @@ final class SessionCommands {
         session.connection().releaseAdvisoryLocks();
     }
 
-    /** SET in the form of a function. */
-    private static @Nullable SessionCommand setConfig(String text, ClientSession session) {
-        Matcher call = SET_CONFIG.matcher(text);
-        return !call.matches()
-                ? null
-                : new OneText(session.out(), "set_config", () -> {
-                    String value = unquoted(call.group("value"));
-                    session.settings()
-                            .set(
-                                    call.group("name").toLowerCase(Locale.ROOT),
-                                    value,
-                                    Boolean.parseBoolean(call.group("local")));
-                    return value;
-                });
+    private record Declare(ClientSession session, String name, boolean isHeld, String query) implements SessionCommand {
+        @Override
+        public long run(Portal portal) throws SQLException {
+            if (!isHeld && !session.block().isOpen()) {
+                throw WireError.NO_TRANSACTION.of(
+                        "a cursor ends with its transaction; BEGIN one, or declare it WITH HOLD");
+            }
+            portal.declare(name, isHeld);
+            return 0;
+        }
+    }
+
+    private record Fetch(NamedObjects objects, String name, long count, boolean skips) implements SessionCommand {
+        @Override
+        public @Nullable List<ResultField> fields() throws SQLException {
+            return skips ? null : objects.portal(name).fields();
+        }
+
+        @Override
+        public long run(Portal portal) throws SQLException {
+            return objects.portal(name).fetch(count, skips ? null : portal.formats());
+        }
     }
 
     /** A command that answers with one value. */

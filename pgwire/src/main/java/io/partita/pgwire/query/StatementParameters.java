@@ -15,6 +15,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
@@ -35,6 +36,7 @@ final class StatementParameters {
     private static final Pattern QUANTIFIED = Pattern.compile("(?i)(?:ANY|SOME|ALL)\\s*+\\(\\s*+\\$(\\d{1,5})");
 
     private final List<ParameterDescription> uses;
+    private final boolean isOfWrite;
     private final Set<Integer> quantified = new HashSet<>();
     private final List<WireType> types = new ArrayList<>();
     private final BitSet declared = new BitSet();
@@ -43,6 +45,7 @@ final class StatementParameters {
 
     StatementParameters(@Nullable PreparedQuery query, List<Integer> oids, DescribedTypes described) {
         this.uses = query == null ? List.of() : query.parameters();
+        this.isOfWrite = query != null && !(query.lastPlan() instanceof Plan.Reading);
         if (!uses.isEmpty() && uses.stream().anyMatch(ParameterDescription::spreads)) {
             QUANTIFIED
                     .matcher(query.source().text())
@@ -154,9 +157,24 @@ final class StatementParameters {
             // The statement knows more of the elements of an undeclared array, and also takes JSON for a list.
             boolean staysText =
                     !isBinary && !declared.get(index) && types.get(index).isArray();
-            return values.read(bytes, staysText ? WireType.TEXT : types.get(index), isBinary);
+            AttributeValue value = values.read(bytes, staysText ? WireType.TEXT : types.get(index), isBinary);
+            if (isRounded(index, value)) {
+                throw WireError.BAD_TEXT.of("a number with a fraction is no value of the type "
+                        + types.get(index).name() + "; round it, or cast the parameter to numeric");
+            }
+            return value;
         } catch (SQLException unfit) {
             throw SqlErrors.within("parameter $" + (index + 1), unfit);
         }
+    }
+
+    /** Whether a fraction is given for a column of whole numbers. */
+    private boolean isRounded(int index, AttributeValue value) {
+        SqlType type = types.get(index).sqlType();
+        return (type == SqlType.INTEGER || type == SqlType.BIGINT)
+                && isOfWrite
+                && uses.get(index).attribute() != null
+                && value instanceof AttributeValue.NumberValue number
+                && number.value().stripTrailingZeros().scale() > 0;
     }
 }

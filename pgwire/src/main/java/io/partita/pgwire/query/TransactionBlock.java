@@ -1,14 +1,12 @@
 package io.partita.pgwire.query;
 
 import io.partita.jdbc.DirectConnection;
-import io.partita.parser.script.ScriptReader;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import java.sql.SQLException;
-import java.util.stream.Stream;
 
 /**
  * PostgreSQL's transaction blocks. Within a block the connection has no auto-commit, so the block goes on after a definition has
@@ -60,14 +58,16 @@ final class TransactionBlock {
 
     /** Commits the writes so far, and lets statements commit by themselves until {@link #resume}. A large COPY after TRUNCATE or CREATE TABLE needs that. */
     void suspend() throws SQLException {
-        connection.jdbc().setAutoCommit(true);
+        connection.setAutoCommitInBlock(true);
         activity.warn(
                 Execution.Warning.COMMITTED_FIRST,
                 "a definition has committed part of this transaction, and this large COPY commits too; ROLLBACK will not undo it");
     }
 
     void resume() throws SQLException {
-        connection.jdbc().setAutoCommit(!isOpen());
+        if (isOpen() && connection.jdbc().getAutoCommit()) {
+            connection.setAutoCommitInBlock(false);
+        }
     }
 
     /** Opens an implicit block, unless the statement can commit by itself, which is cheaper. */
@@ -91,14 +91,22 @@ final class TransactionBlock {
     }
 
     /** Executes BEGIN, COMMIT or ROLLBACK, and returns false for any other step. */
-    boolean execute(Plan.Transacting control, String text) throws SQLException {
+    boolean execute(Plan.Transacting control) throws SQLException {
         switch (control.step()) {
-            case BEGIN, BEGIN_READ_ONLY -> begin(control, text);
+            case BEGIN, BEGIN_READ_ONLY, BEGIN_READ_WRITE -> begin(control);
             case COMMIT, ROLLBACK -> {
-                if (!isExplicit()) {
+                Plan.Transacting modes = connection.modes();
+                if (!isExplicit() && control.chains()) {
+                    throw WireError.NO_TRANSACTION.of("AND CHAIN needs a transaction; BEGIN one");
+                } else if (!isExplicit()) {
                     activity.warn(WireError.NO_TRANSACTION.state(), "there is no transaction in progress");
                 }
                 end(control.step() == Plan.TransactionStep.COMMIT);
+                if (control.chains()) {
+                    open();
+                    state = State.EXPLICIT;
+                    connection.setTransaction(modes);
+                }
             }
             default -> {
                 return false;
@@ -107,7 +115,7 @@ final class TransactionBlock {
         return true;
     }
 
-    private void begin(Plan.Transacting begin, String text) throws SQLException {
+    private void begin(Plan.Transacting begin) throws SQLException {
         connection.requireNotAborted();
         if (isExplicit()) {
             activity.warn(WireError.IN_TRANSACTION.state(), "there is already a transaction in progress");
@@ -118,11 +126,7 @@ final class TransactionBlock {
         Plan.TransactionStep step = Plan.TransactionStep.SET_ISOLATION;
         if (begin.step() == Plan.TransactionStep.BEGIN_READ_ONLY) {
             step = Plan.TransactionStep.SET_READ_ONLY;
-        } else if (settings.isReadOnlyByDefault()
-                && Stream.generate(new ScriptReader(text)::nextWord)
-                        .takeWhile(word -> !word.isEmpty())
-                        .anyMatch("WRITE"::equals)) {
-            // The plan does not tell BEGIN READ WRITE from BEGIN.
+        } else if (settings.isReadOnlyByDefault() && begin.step() == Plan.TransactionStep.BEGIN_READ_WRITE) {
             step = Plan.TransactionStep.SET_READ_WRITE;
         }
         if (step != Plan.TransactionStep.SET_ISOLATION || begin.isolation() != null) {
@@ -160,7 +164,6 @@ final class TransactionBlock {
                 connection.jdbc().rollback();
                 connection.jdbc().setAutoCommit(true);
             }
-            settings.endTransaction();
         }
     }
 }

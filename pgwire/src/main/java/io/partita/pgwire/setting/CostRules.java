@@ -38,8 +38,11 @@ public final class CostRules {
     }
 
     SessionOptions applyTo(SessionOptions options) {
-        return options.withWork(
-                new WorkLimits(options.work().maxSpillBytes(), options.work().maxRecursionDepth(), !allowsLoosening));
+        return options.withWork(new WorkLimits(
+                options.work().maxSpillBytes(),
+                options.work().maxRecursionDepth(),
+                !allowsLoosening,
+                options.work().maxWriteBytes()));
     }
 
     /** Refuses a value of a property that is looser than the operator's. */

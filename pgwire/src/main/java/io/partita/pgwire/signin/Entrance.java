@@ -19,7 +19,8 @@ public interface Entrance {
     Sessions sessions();
 
     /**
-     * Authenticates a client, and admits its session. Also after a failure, the caller lets the session {@linkplain Sessions#leave leave}.
+     * Authenticates a client, and admits its session. Also after a failure, the caller lets the session
+     * {@linkplain Sessions#leave leave}, and resets the {@link io.partita.engine.api.session.CurrentUser}.
      *
      * @param authenticated runs as soon as the client is known, so that opening the database does not count as its time
      */

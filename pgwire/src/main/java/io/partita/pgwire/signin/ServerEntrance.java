@@ -1,6 +1,7 @@
 package io.partita.pgwire.signin;
 
 import io.partita.engine.api.endpoint.Secret;
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.api.session.SessionService;
 import io.partita.jdbc.DirectConnection;
@@ -57,6 +58,7 @@ public final class ServerEntrance implements Entrance {
         }
         authenticated.run();
         SessionService.User user = holder.user();
+        CurrentUser.set(user);
         UserWorkspace workspace = sessions().admit(session, user, settings.text(ConnectionProperty.TABLE_PREFIX));
         if (workspace == null) {
             throw Entrance.full();

@@ -1,6 +1,7 @@
 package io.partita.pgwire.value;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.pgwire.frame.WireError;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.SqlType;
@@ -78,7 +79,11 @@ final class BinaryArrays {
             lengths.add(bytes.getInt());
             bytes.getInt();
             count *= lengths.get(i);
-            BinaryValues.require(count >= 0 && count <= MOST_ELEMENTS);
+            BinaryValues.require(count >= 0 && count <= value.length);
+            if (count > MOST_ELEMENTS) {
+                throw WireError.LIMIT_EXCEEDED.of(
+                        "a binary array has at most " + MOST_ELEMENTS + " elements; send fewer at a time");
+            }
         }
         AttributeValue array = read(bytes, count == 0 ? List.of(0) : lengths, conversion);
         BinaryValues.require(!bytes.hasRemaining());

@@ -23,6 +23,7 @@ public record WireType(PostgresqlType base, boolean isArray) {
 
     private static Stream<WireType> all() {
         return Stream.of(PostgresqlType.values())
+                .filter(PostgresqlType::hasValues)
                 .flatMap(base -> Stream.of(new WireType(base, false), new WireType(base, true)));
     }
 

@@ -62,13 +62,14 @@ public final class StatementBinder {
         BoundStatement main = main(statement);
         List<Plan.Stage> first = binding.stages().all();
         Set<SideEffect> effects = binding.sideEffects();
+        boolean takesLocks = effects.remove(SideEffect.TAKES_LOCK);
         boolean isOfTransaction = effects.contains(SideEffect.LOCKS_FOR_TRANSACTION);
         if (isOfTransaction || effects.contains(SideEffect.LOCKS_FOR_CONNECTION)) {
             if (effects.size() > 1 || !first.isEmpty() || !(statement instanceof Statement.QueryStatement)) {
                 throw AdvisoryFunction.misplaced(statement.position());
             }
             return new BoundStatement.Inserting(
-                    main, plan -> new Plan.AdvisoryLocking((Plan.Reading) plan, isOfTransaction));
+                    main, plan -> new Plan.AdvisoryLocking((Plan.Reading) plan, isOfTransaction, takesLocks));
         }
         return first.isEmpty() ? main : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
     }
@@ -99,7 +100,8 @@ public final class StatementBinder {
         } else if (statement instanceof Statement.CopyTo copy) {
             return planned(new CopyBinder(binding).bind(copy));
         }
-        return planned(other(statement));
+        BoundStatement ofSession = new SessionBinder(binding).bind(statement);
+        return ofSession != null ? ofSession : planned(other(statement));
     }
 
     private static BoundStatement planned(Plan plan) {

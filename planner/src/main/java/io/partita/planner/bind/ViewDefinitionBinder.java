@@ -109,7 +109,8 @@ public final class ViewDefinitionBinder {
                 binding.names(),
                 EnumSet.noneOf(SideEffect.class),
                 binding.work(),
-                new Stages());
+                new Stages(),
+                binding.definitions());
         try {
             return ViewQueryBinder.bind(create.view().text(), create.query(), create.columns(), inner);
         } catch (QueryException refused) {

@@ -95,17 +95,31 @@ final class Compilation {
                 && !NestedComments.flatten(text).equals(text)) {
             binding.warnings().add(Execution.Warning.ofEdition("a comment within a comment needs its own */"));
         }
-        BoundStatement bound = switch (options.dialect()) {
-            case SQL, POSTGRESQL -> new StatementBinder(binding, stage -> plan(stage, literals, null)).bind(statement);
-            case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
-        };
+        BoundStatement bound = bind(binding);
         binding.warnings().addAll(binding.names().additions());
+        binding.warnings().addAll(binding.names().memberWarnings());
         return new CompiledStatement(
                 plan(bound, literals, taken),
                 parameters.descriptions(),
                 List.of(),
                 List.copyOf(binding.warnings()),
-                binding.names().dependency());
+                binding.names().dependency(),
+                binding.definitions());
+    }
+
+    private BoundStatement bind(Binding binding) {
+        try {
+            return switch (options.dialect()) {
+                case SQL, POSTGRESQL ->
+                    new StatementBinder(binding, stage -> plan(stage, binding.literals(), null)).bind(statement);
+                case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
+            };
+        } catch (QueryException refusal) {
+            if (refusal.mayDependOnDefinitions()) {
+                binding.definitions().refresh();
+            }
+            throw refusal;
+        }
     }
 
     /** A refusal that the planner cannot say the place of is about the first name that reads the query around its own. */

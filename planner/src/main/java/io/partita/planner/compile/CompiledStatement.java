@@ -1,6 +1,7 @@
 package io.partita.planner.compile;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.names.SampleDependency;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
@@ -20,7 +21,8 @@ public record CompiledStatement(
         List<ParameterDescription> parameters,
         List<AttributeValue> literals,
         List<Warning> warnings,
-        SampleDependency samples) {
+        SampleDependency samples,
+        UsedDefinitions definitions) {
     public CompiledStatement {
         parameters = List.copyOf(parameters);
         literals = List.copyOf(literals);

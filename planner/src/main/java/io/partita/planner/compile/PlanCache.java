@@ -160,6 +160,11 @@ final class PlanCache {
             values.add(shape.literals().get(slot).value());
         }
         return new CompiledStatement(
-                statement.plan(), statement.parameters(), values, statement.warnings(), statement.samples());
+                statement.plan(),
+                statement.parameters(),
+                values,
+                statement.warnings(),
+                statement.samples(),
+                statement.definitions());
     }
 }

@@ -48,12 +48,13 @@ final class ShapeScanner {
                 number();
             } else if (isNameStart(c)) {
                 name();
-            } else if (c == '"') {
-                copyTo(text.indexOf('"', at + 1));
+            } else if (c == '"' || c == '`') {
+                copyTo(text.indexOf(c, at + 1));
             } else if (c == '-' && next() == '-') {
-                copyTo(text.indexOf('\n', at));
+                copyLine();
             } else if (c == '/' && next() == '*') {
-                copyTo(text.indexOf("*/", at + 2));
+                int end = text.indexOf("*/", at + 2);
+                copyTo(end < 0 ? end : end + 1);
             } else if (c == MARK_OF_STRING || c == MARK_OF_NUMBER) {
                 return null;
             } else {
@@ -74,6 +75,12 @@ final class ShapeScanner {
         int end = last < 0 ? text.length() : last + 1;
         shape.append(text, at, end);
         at = end;
+    }
+
+    private void copyLine() {
+        while (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '\r') {
+            shape.append(text.charAt(at++));
+        }
     }
 
     private boolean string() {

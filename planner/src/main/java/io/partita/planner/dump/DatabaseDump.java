@@ -2,6 +2,7 @@ package io.partita.planner.dump;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.parser.script.ScriptReader;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -98,7 +99,9 @@ public record DatabaseDump<E extends Exception>(
 
     private void writeStatements(List<String> statements) throws IOException {
         for (String statement : statements) {
-            script.append('\n').append(statement).append(";\n");
+            script.append('\n')
+                    .append(ScriptReader.replace(statement, StoredLiteral::escaped))
+                    .append(";\n");
         }
     }
 

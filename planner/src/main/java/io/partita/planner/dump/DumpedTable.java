@@ -6,6 +6,8 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.type.Domain;
@@ -13,9 +15,11 @@ import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The definition of one table: the statements before its rows, and those after them. */
 final class DumpedTable {
@@ -42,9 +46,14 @@ final class DumpedTable {
     List<String> creation() {
         List<String> statements = new ArrayList<>(List.of(text.statement()));
         statements.addAll(sequences.after(table));
+        CatalogNotes notes = table.rules().declarations().notes();
         new TreeMap<>(table.rules().declarations().idleIndexes())
-                .forEach((index, columns) -> statements.add(
-                        "CREATE INDEX " + RuleText.ofName(index) + " ON " + name + " USING gin " + names(columns)));
+                .forEach((index, columns) ->
+                        statements.add("CREATE INDEX " + RuleText.ofName(index) + " ON " + name + " USING "
+                                + Optional.ofNullable(notes.methods().get(TableKeys.indexName(index)))
+                                        .filter(method -> !method.equals("BTREE"))
+                                        .orElse("gin")
+                                + " " + names(columns)));
         String comment = table.definition().schema().comment();
         if (comment != null) {
             statements.add("COMMENT ON TABLE " + name + " IS " + StoredLiteral.text(comment));
@@ -87,11 +96,21 @@ final class DumpedTable {
      * source may have rows that are older than a constraint, or that an SDK has written.
      */
     List<String> constraints(boolean hasRows) {
-        return table.rules().constraints().stream()
+        Stream<String> added = table.rules().constraints().stream()
                 .filter(constraint -> !(constraint instanceof TableConstraint.Unique))
                 .map(constraint -> "ALTER TABLE " + name + " ADD " + text.constraint(constraint)
-                        + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""))
-                .toList();
+                        + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""));
+        return Stream.concat(added, constraintComments()).toList();
+    }
+
+    private Stream<String> constraintComments() {
+        Map<String, String> comments = table.rules().declarations().notes().comments();
+        return Stream.concat(
+                        Stream.of(TableKeys.keyName(table.definition())),
+                        table.rules().constraints().stream().map(TableConstraint::name))
+                .flatMap(constraint -> Stream.ofNullable(comments.get(TableKeys.indexName(constraint)))
+                        .map(comment -> "COMMENT ON CONSTRAINT " + RuleText.ofName(constraint) + " ON " + name + " IS "
+                                + StoredLiteral.text(comment)));
     }
 
     /** A new table holds only instants in such columns, and a local time does not say in which zone it was meant. */

@@ -83,4 +83,11 @@ final class StoredLiteral {
     private static String set(Stream<String> elements) {
         return elements.collect(Collectors.joining(", ", "<<", ">>"));
     }
+
+    /** Returns a token of a definition with escapes for its control characters, if it is a plain string. */
+    static String escaped(String token) {
+        return token.length() > 1 && token.startsWith("'") && token.endsWith("'")
+                ? text(token.substring(1, token.length() - 1).replace("''", "'"))
+                : token;
+    }
 }

@@ -150,11 +150,18 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution, StatementRules.Step::finish);
         } else if (plan instanceof Plan.Staged staged) {
-            return transaction == null
+            if (transaction == null
+                    && staged.stages().stream().allMatch(stage -> stage.plan() instanceof Plan.Reading)) {
+                return new StagedRun(this, execution).executeAfterQueries(staged, arguments);
+            }
+            Outcome outcome = transaction == null
                     ? atomic(execution)
                             .executeInTransaction(
                                     (own, ownStore) -> in(own, ownStore).execute(staged, arguments, execution))
                     : new StagedRun(this, execution).execute(staged, arguments);
+            staged.stages().forEach(stage -> noteIfCommitted(stage.plan()));
+            noteIfCommitted(staged.main());
+            return outcome;
         } else if (plan instanceof Plan.Locking locking) {
             return new Outcome.Rows(lock(locking, arguments, execution));
         }
@@ -185,8 +192,10 @@ public final class PlanExecutor {
             return translating(() -> new ExplicitLocks(transaction, workers.pause()).lock(tables, execution));
         } else if (plan instanceof Plan.TakingNumber taking) {
             return new Outcome.Rows(ListedRows.of(allRows(taking.query(), context(arguments, execution)), execution));
-        } else if (plan instanceof Plan.WithoutEffect) {
-            return new Outcome.Done();
+        } else if (plan instanceof Plan.OfPort) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "this statement works only on PostgreSQL's port; JDBC has methods for cursors, prepared statements and properties");
         } else if (plan instanceof Plan.SettingConstraints setting) {
             return setConstraints(setting, execution);
         } else if (plan instanceof Plan.CheckingTable checking) {
@@ -224,7 +233,8 @@ public final class PlanExecutor {
                     .stream()
                     .map(result -> batchResult(writing.write(), result, execution))
                     .toList();
-            catalog.wrote(writing.write().table().name(), results.size());
+            catalog.writes(writing.write().table().name(), results.size());
+            noteIfCommitted(plan);
             return results;
         }
         List<BatchResult> results = new ArrayList<>(arguments.size());
@@ -462,11 +472,17 @@ public final class PlanExecutor {
         } else if (needsTransaction(plan.write(), execution)) {
             outcome = atomic(execution).execute(plan.write(), null, statement);
         } else {
-            return direct(execution).writeItems(plan, arguments, execution);
+            outcome = direct(execution).writeItems(plan, arguments, execution);
         }
-        // A sample that was taken before the commit lacks its writes.
-        catalog.wrote(plan.write().table().name(), 0);
+        noteIfCommitted(plan);
         return outcome;
+    }
+
+    /** A sample or size from before the commit lacks its writes. */
+    private void noteIfCommitted(Plan plan) {
+        if (transaction == null && plan instanceof Plan.Writing writing) {
+            catalog.wrote(writing.write().table().name(), 0);
+        }
     }
 
     private Outcome writeItems(Plan.Writing plan, Arguments arguments, Execution execution) {
@@ -475,7 +491,7 @@ public final class PlanExecutor {
         if (written.items() == 0 && !WriteExecutor.isSingle(plan.write())) {
             OutdatedPlans.checkWithoutWrites(plan.write().table());
         }
-        catalog.wrote(plan.write().table().name(), plan.write().growth(written.items()));
+        catalog.writes(plan.write().table().name(), plan.write().growth(written.items()));
         Returned returned = plan.write().returned();
         return returned == null
                 ? new Outcome.Count(written.items())

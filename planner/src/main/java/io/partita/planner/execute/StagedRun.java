@@ -33,11 +33,7 @@ final class StagedRun {
 
     Outcome execute(Plan.Staged plan, Arguments given) {
         try {
-            Arguments arguments = given;
-            for (Plan.Stage stage : plan.stages()) {
-                arguments = arguments.after(rows(stage, part(stage.plan(), arguments)));
-            }
-            Outcome outcome = part(plan.main(), arguments);
+            Outcome outcome = part(plan.main(), afterStages(plan, given));
             // A failure in a later row has to take the writes back.
             if (outcome instanceof Outcome.Rows rows) {
                 outcome = new Outcome.Rows(ListedRows.of(rows.cursor(), execution));
@@ -47,6 +43,23 @@ final class StagedRun {
         } finally {
             memory.release();
         }
+    }
+
+    /** Stages that only read need no transaction, so the write keeps its own limits. */
+    Outcome executeAfterQueries(Plan.Staged plan, Arguments given) {
+        try {
+            return executor.execute(plan.main(), afterStages(plan, given), execution);
+        } finally {
+            memory.release();
+        }
+    }
+
+    private Arguments afterStages(Plan.Staged plan, Arguments given) {
+        Arguments arguments = given;
+        for (Plan.Stage stage : plan.stages()) {
+            arguments = arguments.after(rows(stage, part(stage.plan(), arguments)));
+        }
+        return arguments;
     }
 
     private Outcome part(Plan plan, Arguments arguments) {

@@ -124,22 +124,17 @@ public final class RemoteSession implements SqlSession {
             Function<@Nullable RemoteExecution, T> result) {
         Plan plan = query.lastPlan();
         StatementEffect effect = StatementEffect.of(plan);
-        Answered answered = null;
+
         boolean isLocal = false;
         try {
-            answered = effect == StatementEffect.FOLLOWS
+            Answered answered = effect == StatementEffect.FOLLOWS
                     ? null
                     : atAnyNode(request, execution, effect == StatementEffect.READS);
             isLocal = answered == null || isUnwritten(plan, answered.reply());
             return result.apply(isLocal ? null : new RemoteExecution(answered.channel(), execution, answered.reply()));
         } finally {
             if (effect == StatementEffect.DEFINES) {
-                source.definition()
-                        .advance(
-                                request.definition(),
-                                answered == null
-                                        ? 0
-                                        : answered.reply().effects().definition());
+                source.definition().advance();
             }
             // The catalog of this process still describes statements and tables.
             if (!isLocal && effect == StatementEffect.DEFINES) {

@@ -234,6 +234,12 @@ final class SessionChannel {
             this.limit = limit;
         }
 
+        private long silenceMillis() {
+            return stop == null
+                    ? source.silence(link.isOnlyNode()).toMillis()
+                    : source.silence(false).toMillis() / SILENCE_PARTS;
+        }
+
         void look() throws IOException, SessionLost {
             long quiet = now() - lastSign;
             RuntimeException reason = limit.reasonToStop(quiet);
@@ -249,9 +255,7 @@ final class SessionChannel {
             if (unansweredSteps < 0 && quiet > HEARTBEAT_NANOS) {
                 link.send(Messages.signal(Messages.HEARTBEAT));
                 unansweredSteps = 0;
-            } else if (unansweredSteps >= 0
-                    && ++unansweredSteps * STEP_MILLIS
-                            > source.silence().toMillis() / (stop == null ? 1 : SILENCE_PARTS)) {
+            } else if (unansweredSteps >= 0 && ++unansweredSteps * STEP_MILLIS > silenceMillis()) {
                 link.avoidNode();
                 throw lost(
                         "the server does not answer; silenceTimeout and requestTimeout say how long the driver waits",

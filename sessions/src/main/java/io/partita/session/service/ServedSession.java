@@ -2,6 +2,7 @@ package io.partita.session.service;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -61,7 +62,7 @@ final class ServedSession implements SessionService.Listener, WatchedSession {
         this.user = user;
         this.client = client;
         this.state = states.apply(this::send);
-        this.workers = workers;
+        this.workers = task -> workers.execute(CurrentUser.bind(user, task));
         this.onEnd = onEnd;
     }
 

@@ -49,9 +49,9 @@ final class ServedStatement {
         this.requestBytes = requestBytes;
     }
 
-    Reply.Effects effects(long definition) {
+    Reply.Effects effects() {
         return new Reply.Effects(
-                execution.tally(), execution.warnings(), execution.drawn().own(), definition);
+                execution.tally(), execution.warnings(), execution.drawn().own(), 0);
     }
 
     Execution execution() {
@@ -122,8 +122,11 @@ final class ServedStatement {
 
     private static List<@Nullable AttributeValue> row(RowCursor source) {
         @Nullable AttributeValue[] values = new AttributeValue[source.columns().size()];
+        long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             values[i] = source.value(i);
+            bytes += HeapSize.of(values[i]);
+            SessionLimits.checkRow(bytes);
         }
         return Arrays.asList(values);
     }

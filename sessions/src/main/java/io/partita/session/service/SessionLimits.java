@@ -1,5 +1,7 @@
 package io.partita.session.service;
 
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.WorkLimits;
@@ -12,6 +14,7 @@ public record SessionLimits(int sessions, long heapBytes) {
     /** Of the temporary files of all sessions. */
     static final long SPILL_BYTES = 2 * WorkLimits.DEFAULT.maxSpillBytes();
 
+    private static final long MOST_ROW_BYTES = Runtime.getRuntime().maxMemory() / 5;
     private static final int SCAN_SEGMENTS = 1_000;
     private static final long OWN_BYTES = 4 << 10;
     private static final long BYTES_OF_READ_UNIT = 8 << 10;
@@ -46,6 +49,19 @@ public record SessionLimits(int sessions, long heapBytes) {
         return asked.withMaxIntermediateBytes(Math.max(1, Math.min(asked.maxIntermediateBytes(), heapBytes / 16)))
                 .withScanSegments(Math.max(0, Math.min(asked.scanSegments(), SCAN_SEGMENTS)))
                 .withWork(new WorkLimits(
-                        Math.min(work.maxSpillBytes(), SPILL_BYTES / 2), work.maxRecursionDepth(), work.isCostFixed()));
+                        Math.min(work.maxSpillBytes(), SPILL_BYTES / 2),
+                        work.maxRecursionDepth(),
+                        work.isCostFixed(),
+                        Math.min(asked.maxIntermediateBytes(), heapBytes / 4)));
+    }
+
+    /** Refuses a row whose message could exhaust the heap of this process. */
+    public static void checkRow(long bytes) {
+        if (bytes > MOST_ROW_BYTES) {
+            throw new QueryException(
+                    QueryErrorCode.VALUE_TOO_LARGE,
+                    "a row of the result needs more than " + (MOST_ROW_BYTES >> 20)
+                            + " MB in the server; select fewer or shorter values, or give the server more heap");
+        }
     }
 }

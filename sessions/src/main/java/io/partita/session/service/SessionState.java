@@ -44,8 +44,7 @@ final class SessionState {
     private final AtomicLong requestBytes = new AtomicLong();
 
     private long lastNumber;
-    private long definition;
-    private long caughtUp;
+
     private @Nullable SessionOptions lastAsked;
     private SessionOptions lastGranted = SessionOptions.DEFAULT;
 
@@ -62,7 +61,7 @@ final class SessionState {
     }
 
     SessionFrame answer(SessionFrame frame) {
-        definition = 0;
+
         requestBytes.set(3L * frame.body().length);
         try {
             return reply(perform(messages.request(frame, this::makeRoom)));
@@ -101,7 +100,7 @@ final class SessionState {
         ServedStatement statement = stopper.statement();
         return messages.of(new Reply(
                 result,
-                statement == null ? Reply.Effects.NONE : statement.effects(definition),
+                statement == null ? Reply.Effects.NONE : statement.effects(),
                 new Reply.Standing(transaction.held(), results.size(), isEmpty())));
     }
 
@@ -154,10 +153,6 @@ final class SessionState {
         statement.execution().onProgress(progress);
 
         stopper.watch(statement);
-        if (request.definition() != caughtUp) {
-            workspace.catchUp(request.definition());
-            caughtUp = request.definition();
-        }
 
         return statement.execution().apply(() -> run(source.prepareIn(workspace.engine()), request, statement));
     }
@@ -167,16 +162,14 @@ final class SessionState {
         StatementEffect effect = StatementEffect.of(plan);
         boolean inTransaction = request.mode().inTransaction();
         if (plan instanceof Plan.Transacting
-                || plan instanceof Plan.SettingTimeZone
-                || plan instanceof Plan.SettingTimeout
+                || plan instanceof Plan.ChangingSettings
+                || plan instanceof Plan.OfPort
                 || (plan instanceof Plan.LockingTables && !inTransaction)
                 || (effect == StatementEffect.DEFINES && inTransaction)
                 || (request.isBatch() && plan instanceof Plan.Reading)) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
-        } else if (effect == StatementEffect.DEFINES) {
-            definition = workspace.markDefinition();
-        } else {
+        } else if (effect != StatementEffect.DEFINES) {
             statement.tieToClient();
             stopper.watch(statement);
         }

@@ -5,10 +5,7 @@ import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.QueryEngine;
-import java.util.LinkedHashSet;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,11 +13,10 @@ import org.jspecify.annotations.Nullable;
  * show what their user may read. Safe to share between threads.
  */
 public final class UserWorkspace {
-    private static final int KNOWN_DEFINITIONS = 1_000;
 
     private final SessionService.User user;
     private final String prefix;
-    private final Set<Long> definitions = new LinkedHashSet<>();
+
     private @Nullable ItemStore store;
     private volatile @Nullable QueryEngine engine;
 
@@ -47,28 +43,6 @@ public final class UserWorkspace {
             engine = new QueryEngine(prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix)));
         }
         return engine;
-    }
-
-    /** A mark for a definition that runs here. */
-    synchronized long markDefinition() {
-        long mark = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-        remember(mark);
-        return mark;
-    }
-
-    /** Forgets the catalog if the definition with this mark ran elsewhere. */
-    synchronized void catchUp(long mark) {
-        if (mark != 0 && !definitions.contains(mark)) {
-            engine().catalog().invalidateAll();
-            remember(mark);
-        }
-    }
-
-    private void remember(long mark) {
-        definitions.add(mark);
-        if (definitions.size() > KNOWN_DEFINITIONS) {
-            definitions.remove(definitions.iterator().next());
-        }
     }
 
     synchronized void close() {

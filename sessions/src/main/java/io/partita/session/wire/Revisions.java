@@ -111,7 +111,8 @@ final class Revisions {
             .with(Reply.Standing.class, "held openResults isEmpty")
             .with(Reply.Held.class, "NOTHING STATE WORK")
             .with(Execution.Progress.class, "task rows total")
-            .adding(3, SessionOptions.class, "edition", 1);
+            .adding(3, SessionOptions.class, "edition", 1)
+            .adding(3, WorkLimits.class, "maxWriteBytes", 0L);
 
     private Revisions() {}
 }

@@ -65,7 +65,7 @@ CREATE TABLE people (
     id INT NOT NULL AUTO_INCREMENT,
     team INT NOT NULL,
     mentor INT,
-    mail VARCHAR_IGNORECASE,
+    mail CITEXT,
     age INT,
     at TIMESTAMP,
     moment TIMESTAMPTZ,

@@ -31,6 +31,11 @@ public record CallerRights(String user, Set<String> denied) {
                 document.text("user"), document.document("denied").entries().keySet());
     }
 
+    /** The entry of {@link #denied} for an index that the caller may not scan, although she may scan its table. */
+    public static String scanOf(String index) {
+        return "Scan/" + index;
+    }
+
     public Item encode() {
         Map<String, AttributeValue> actions =
                 denied.stream().collect(Collectors.toMap(action -> action, action -> AttributeValue.of(true)));

@@ -3,6 +3,7 @@ package io.partita.engine.api;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
@@ -27,6 +28,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -167,6 +169,11 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
+    public CatalogWatch catalogWatch() {
+        return delegate.catalogWatch();
+    }
+
+    @Override
     public @Nullable TableDefinition knownDefinition(String table) {
         return delegate.knownDefinition(table);
     }
@@ -197,6 +204,11 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
+    public List<Item> visibleViews(String table) {
+        return delegate.visibleViews(table);
+    }
+
+    @Override
     public CallerRights rights(@Nullable String table) {
         return delegate.rights(table);
     }
@@ -224,6 +236,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public List<String> listTables() {
         return delegate.listTables();
+    }
+
+    @Override
+    public void ping() {
+        delegate.ping();
     }
 
     @Override

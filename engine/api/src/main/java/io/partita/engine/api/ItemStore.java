@@ -6,6 +6,7 @@ import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
@@ -30,6 +31,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -242,6 +244,11 @@ public interface ItemStore extends AutoCloseable {
         return null;
     }
 
+    /** Shows when definitions have changed. The result serves as long as the store does. */
+    default CatalogWatch catalogWatch() {
+        return CatalogWatch.NONE;
+    }
+
     /** Changes a table and waits until the change can be used. */
     TableDescription updateTable(TableUpdate update);
 
@@ -265,6 +272,11 @@ public interface ItemStore extends AutoCloseable {
     /** The rights of the caller on a table, or with null those that the caller's own policies give on any table. */
     default CallerRights rights(@Nullable String table) {
         return CallerRights.UNKNOWN;
+    }
+
+    /** Those items of a table of views that a Partita server shows to a caller who may not scan it. */
+    default List<Item> visibleViews(String table) {
+        return List.of();
     }
 
     /** The streams of all tables. */
@@ -298,6 +310,11 @@ public interface ItemStore extends AutoCloseable {
 
     /** The names of all tables, in order. */
     List<String> listTables();
+
+    /** Makes one small request, and throws as {@link #listTables} does if it fails. */
+    default void ping() {
+        listTables();
+    }
 
     Capabilities capabilities();
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
@@ -31,6 +32,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.api.session.SessionLink;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -113,6 +115,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
         this.regions = new RemoteRegions(nodes, probe);
         this.backups =
                 new RemoteBackups(nodes, probe, backoff, new BackedUpSchemas(nodes, backoff, schemaPrefix, this));
+    }
+
+    @Override
+    public CatalogWatch catalogWatch() {
+        return nodes::catalogVersion;
     }
 
     @Override
@@ -236,6 +243,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     }
 
     @Override
+    public List<Item> visibleViews(String table) {
+        return tables.visibleViews(table);
+    }
+
+    @Override
     public CallerRights rights(@Nullable String table) {
         return tables.rights(table);
     }
@@ -264,6 +276,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public List<String> listTables() {
         return tables.list();
+    }
+
+    @Override
+    public void ping() {
+        tables.ping();
     }
 
     @Override

@@ -16,12 +16,12 @@ import io.partita.engine.server.item.Uploads;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
-import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.scaling.ScalingOperations;
 import io.partita.engine.server.session.SessionEntrance;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.DescribeRights;
+import io.partita.engine.server.table.DescribeViews;
 import io.partita.engine.server.table.TableOperations;
 import io.partita.engine.server.table.TableStates;
 import io.partita.engine.server.transfer.TransferOperations;
@@ -76,8 +76,8 @@ public final class PartitaServer implements AutoCloseable {
         });
         Map<String, List<Operation>> operations = operations(store, states, resources, uploads, options.buckets());
         Authentication authentication = new ResourceAuthentication(options.authentication(), store, resources);
-        Function<Authentication, HttpService> endpoints = callers -> new Endpoint(
-                operations, callers, new FenceCheck(store), options.observer(), resources, options.routers());
+        Function<Authentication, HttpService> endpoints =
+                callers -> new Endpoint(operations, callers, store, options.observer(), resources, options.routers());
         SessionEntrance sessions = SessionEntrance.start(
                 new SessionEntrance.Endpoints(authentication, endpoints, options.observer()),
                 new SessionEntrance.Tables(store, states, resources),
@@ -110,7 +110,8 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ItemOperations.own(store, states, resources, uploads));
         own.addAll(BackupOperations.own(store, resources));
         own.addAll(ScalingOperations.own(store, resources));
-        own.add(new DescribeRights(resources));
+        own.add(new DescribeRights(store, resources));
+        own.add(new DescribeViews(store, resources));
         operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,

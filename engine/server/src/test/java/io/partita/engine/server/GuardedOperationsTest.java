@@ -88,6 +88,8 @@ class GuardedOperationsTest {
         assertThat(operations.remove("Partita_20261101.KeepSnapshots")).isTrue();
         // Only the client of a session knows the token of its commit.
         assertThat(operations.remove("Partita_20261101.SettleCommit")).isTrue();
+        // It finds only the views of the tables that the caller may describe.
+        assertThat(operations.remove("Partita_20261101.DescribeViews")).isTrue();
         // These find only the targets of the tables that the caller may describe.
         assertThat(operations.removeIf(name -> name.matches("AnyScaleFrontendService\\.(Describe.*|.*Resource)")))
                 .isTrue();

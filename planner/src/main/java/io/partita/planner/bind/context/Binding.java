@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -33,6 +34,7 @@ import java.util.Set;
  * @param sideEffects collects those of the functions that it calls
  * @param work counts the expressions, columns and queries that are bound
  * @param stages collects the writes within WITH, and the subqueries that lock rows
+ * @param definitions collects the tables, views and types that it uses
  */
 public record Binding(
         String text,
@@ -46,7 +48,8 @@ public record Binding(
         StatementNames names,
         Set<SideEffect> sideEffects,
         PlanningWork work,
-        Stages stages) {
+        Stages stages,
+        UsedDefinitions definitions) {
     private static final int PART_BYTES = 256;
 
     private static final Set<String> OF_ONE_TABLE = Set.of("INDEX", "NO_INDEX");
@@ -73,10 +76,11 @@ public record Binding(
                 views,
                 List.of(),
                 new LinkedHashSet<>(),
-                new StatementNames(catalog.samples(), options.dialect().has(Meaning.DECLARED_NAMES)),
+                new StatementNames(catalog.samples(), options),
                 EnumSet.noneOf(SideEffect.class),
                 new PlanningWork(PART_BYTES),
-                new Stages());
+                new Stages(),
+                new UsedDefinitions(catalog));
     }
 
     /**
@@ -85,6 +89,7 @@ public record Binding(
      * @param around the hints of the SELECT that names the view
      */
     public Binding within(View view, List<Hint> around) {
+        definitions.add(view);
         return new Binding(
                 view.query(),
                 catalog,
@@ -97,7 +102,8 @@ public record Binding(
                 names,
                 sideEffects,
                 work,
-                stages);
+                stages,
+                definitions);
     }
 
     /** Whether the dialect of this text has a meaning. */
@@ -126,6 +132,7 @@ public record Binding(
 
     /** The table, after a warning if its schema record cannot be read. */
     public SqlTable checked(SqlTable table) {
+        definitions.add(table);
         table.schemaWarning().ifPresent(text -> warnings.add(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
         return table;
     }
@@ -157,7 +164,8 @@ public record Binding(
                 names,
                 sideEffects,
                 work,
-                stages);
+                stages,
+                definitions);
     }
 
     /** The same for a part of the text that is written in another dialect. */
@@ -174,7 +182,8 @@ public record Binding(
                 names,
                 sideEffects,
                 work,
-                stages);
+                stages,
+                definitions);
     }
 
     /** The same for the query of an INSERT, whose hints hold for every table that it reads. */
@@ -191,7 +200,8 @@ public record Binding(
                 names,
                 sideEffects,
                 work,
-                stages);
+                stages,
+                definitions);
     }
 
     /** The columns of {@code *} in a view that renames them. Warns if the sample has reached its limit. */
@@ -216,16 +226,13 @@ public record Binding(
 
     /** Warns that a statement or clause of another database has nothing to act on. */
     public void warnWithoutEffect(String words) {
-        warnings.add(new Warning(Warning.WITHOUT_EFFECT, withoutEffect(words)));
+        warnings.add(Warning.withoutEffect(words));
     }
 
     /** The same with what follows from that. */
     public void warnWithoutEffect(String words, String reason) {
-        warnings.add(new Warning(Warning.WITHOUT_EFFECT, withoutEffect(words) + ": " + reason));
-    }
-
-    private static String withoutEffect(String words) {
-        return words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita";
+        warnings.add(
+                new Warning(Warning.WITHOUT_EFFECT, Warning.withoutEffect(words).message() + ": " + reason));
     }
 
     /** Refuses something that PostgreSQL has. The dialect sql keeps the code with which a release has refused it. */

@@ -4,5 +4,7 @@ package io.partita.planner.bind.context;
 public enum SideEffect {
     MOVES_SEQUENCE,
     LOCKS_FOR_CONNECTION,
-    LOCKS_FOR_TRANSACTION
+    LOCKS_FOR_TRANSACTION,
+    /** Stands beside one of the two above, unless the function only releases locks. */
+    TAKES_LOCK
 }

@@ -70,12 +70,14 @@ final class ColumnAlterations {
         Slot slot = new Slot(binder.bind(column), former == null ? null : former.origin);
         draft.columns.add(slot);
         column.defaultValue().ifPresent(value -> slot.filled = binder.value(value));
-        slot.userType = ResolvedType.of(column.type(), draft.binding).user();
+        ResolvedType type = ResolvedType.of(column.type(), draft.binding);
+        slot.userType = type.user();
         if (slot.filled == null && slot.definition.byDefault() instanceof ColumnDefault.Value ofDomain) {
             slot.filled = DefaultBinder.bind(ofDomain, draft.binding.catalog(), draft.binding.options());
         }
         slot.becomesRequired = slot.isRequired() && draft.isSqlTable();
         takeClauses(slot, column);
+        draft.notes.type(slot, type.builtIn());
         return slot;
     }
 
@@ -253,9 +255,13 @@ final class ColumnAlterations {
                 resolved.builtIn());
         boolean keepsUserType = Objects.equals(slot.userType, resolved.user());
         slot.userType = resolved.user();
+        draft.notes.type(slot, resolved.builtIn());
         boolean getsZone = TypeNames.ofColumn(changed, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(old.typeName()) != SqlType.TIMESTAMPTZ;
-        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone && keepsUserType) {
+        boolean losesZone = draft.binding.has(Meaning.POSTGRESQL_TIMES)
+                && TypeNames.ofColumn(old, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
+                && TypeNames.find(changed.typeName()) != SqlType.TIMESTAMPTZ;
+        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone && !losesZone && keepsUserType) {
             slot.definition = changed;
             return;
         } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
@@ -278,6 +284,9 @@ final class ColumnAlterations {
                                 ? slot.computed
                                 : new Scalar.Attribute(Path.of(slot.origin)));
         if (slot.computed != null) {
+            if (draft.isSqlTable()) {
+                slot.computed = values.dialect().assigned(slot.computed, ColumnRules.ofDeclared(changed));
+            }
             slot.computed = values.types()
                     .asTextOfJson(slot.computed, ColumnRules.ofDeclared(changed).type());
         }
@@ -317,6 +326,7 @@ final class ColumnAlterations {
             // The sequence of a SERIAL column stays, and a new default may name it.
             draft.sequences.add(identity.sequence());
             draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
+            draft.options.remove(TableTraits.SERIAL_TAG);
         }
         slot.definition = value.map(given -> binder.withDefault(slot.definition, given))
                 .orElseGet(() -> slot.definition.withDefault(null));
@@ -419,6 +429,7 @@ final class ColumnAlterations {
         if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
             slot.definition = slot.definition.withDefault(null);
             draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
+            draft.options.remove(TableTraits.SERIAL_TAG);
             if (draft.newSequence == null) {
                 draft.following.add(new Plan.DroppingSequence(storedIdentity().sequence(), true));
             }

@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -421,6 +422,7 @@ final class ConstraintAlterations {
         } else if (draft.keyName().equals(constraint) && hasDeclaredKey()) {
             nameKey(name.text());
         }
+        draft.notes.rename(Objects.requireNonNullElse(constraint, index), name.text());
         draft.constraints.replaceAll(each -> each.name().equals(constraint) ? each.with(name.text(), each.id()) : each);
         for (Set<String> names : List.of(draft.checked, draft.rebuilt)) {
             if (names.remove(constraint)) {

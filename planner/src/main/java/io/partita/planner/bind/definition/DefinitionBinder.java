@@ -77,7 +77,7 @@ public final class DefinitionBinder {
                     .ifPresentOrElse(
                             reason -> binding.warnWithoutEffect(foreign.text(), reason),
                             () -> binding.warnWithoutEffect(foreign.text()));
-            return foreign.isSetting() ? new Plan.WithoutEffect() : new Plan.InOrder(List.of());
+            return new Plan.InOrder(List.of());
         } else if (statement instanceof Statement.OfTypes ofTypes) {
             return new UserTypeBinder(binding).bind(ofTypes);
         } else if (statement instanceof Statement.SetConstraints set) {
@@ -149,7 +149,12 @@ public final class DefinitionBinder {
                     ownerOf(alter.index(), alter.ifExists()),
                     new Alteration.SetIndexOptions(alter.index(), alter.options(), alter.position()));
         } else if (statement instanceof Statement.Comment comment) {
-            return new TableAlteration(catalog.table(comment.table()), binding).bind(comment);
+            SqlTable table = catalog.table(comment.table());
+            if (comment.constraint().isPresent() && !catalog.may("UpdateTable", table)) {
+                binding.warnWithoutEffect("COMMENT ON CONSTRAINT", "the user may not alter the table");
+                return new Plan.InOrder(List.of());
+            }
+            return new TableAlteration(table, binding).bind(comment);
         }
         return statement instanceof Statement.AlterTable alter ? alter(alter) : null;
     }

@@ -39,6 +39,7 @@ record IdleIndexes(TableDraft draft) {
                 .toList();
         String name = index.name().map(this::free).orElseGet(() -> draft.freeName(columns, "idx"));
         draft.idleIndexes.put(name, columns);
+        draft.notes.index(name, index);
         draft.binding.warnWithoutEffect(
                 index.method().map(method -> "USING " + method).orElse("an index on JSON or an array"),
                 "the index " + name + " is not built, and queries find the same rows without it");
@@ -62,6 +63,7 @@ record IdleIndexes(TableDraft draft) {
     /** Takes a change if it drops or renames such an index. */
     boolean change(Alteration alteration) {
         if (alteration instanceof Alteration.RenameConstraint rename && find(rename.constraint()) != null) {
+            draft.notes.rename(find(rename.constraint()), rename.name().text());
             draft.idleIndexes.put(free(rename.name()), draft.idleIndexes.remove(find(rename.constraint())));
             return true;
         }

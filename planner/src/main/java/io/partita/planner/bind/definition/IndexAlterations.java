@@ -87,6 +87,7 @@ final class IndexAlterations {
         String name = index.name().map(Identifier::text).orElseGet(() -> draft.freeName(mentioned, suffix));
         String stored = TableKeys.indexName(name);
         refuseKeyIndex(stored, index.position());
+        draft.notes.index(name, index);
         IndexBinder binder =
                 new IndexBinder(() -> KeyLayout.schema(draft), new KnownAttributeTypes(draft.scope()::columns));
         Optional<OrderedOption> option = OrderedOption.among(index.options());

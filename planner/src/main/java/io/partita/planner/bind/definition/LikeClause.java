@@ -62,6 +62,7 @@ final class LikeClause {
                                             : null),
                     null);
             slot.userType = original.userType;
+            slot.alias = original.alias;
             slot.generated = includes(LikePart.GENERATED) ? original.generated : null;
             draft.columns.add(slot);
             if (column.byDefault() instanceof ColumnDefault.Identity identity

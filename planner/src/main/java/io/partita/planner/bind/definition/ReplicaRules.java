@@ -6,7 +6,6 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.IdentityColumn;
-import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
@@ -44,7 +43,8 @@ final class ReplicaRules {
             throw refusal(table.name(), HIDDEN_KEYS, position);
         } else if (rules.constraints().stream().anyMatch(TableConstraint::isEnforced)
                 || !rules.stamped().isEmpty()
-                || !rules.declarations().equals(Declarations.NONE)
+                || !rules.declarations().types().isEmpty()
+                || !rules.declarations().generated().isEmpty()
                 || table.definition().columns().stream().anyMatch(column -> column.byDefault() != null)) {
             throw Refusal.invalid(
                     "this endpoint would not replicate the checks and defaults of \"" + table.name()

@@ -23,6 +23,7 @@ import io.partita.planner.model.expression.EnumFunction;
 import io.partita.planner.model.expression.FoldedCase;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashMap;
@@ -43,9 +44,11 @@ public final class RulesBinder {
 
     private final SqlCatalog catalog;
     private final ColumnScope scope;
+    private final boolean isSqlTable;
     private final Set<String> key;
 
     private RulesBinder(SqlTable table, SqlCatalog catalog) {
+        this.isSqlTable = table.isSqlTable();
         this.catalog = catalog;
         this.scope = new ColumnScope(table.name(), table.columns(), table::holdsInstants);
         this.key = Set.copyOf(table.primaryKey());
@@ -123,9 +126,14 @@ public final class RulesBinder {
 
     private Scalar generated(String text, ColumnRule column) {
         ExpressionBinder binder = scope.binder(text, catalog);
+        Scalar value = binder.types().asTextOfJson(binder.bind(RuleText.parse(text)), column.type());
         return new Scalar.Call(
-                new GeneratedValue(column),
-                List.of(binder.types().asTextOfJson(binder.bind(RuleText.parse(text)), column.type())));
+                new GeneratedValue(
+                        column,
+                        isSqlTable
+                                ? Set.of()
+                                : AttributePaths.of(List.of(value)).attributes()),
+                List.of(value));
     }
 
     private KeyParts key(TableConstraint.Unique unique) {

@@ -93,7 +93,17 @@ final class TableAlteration {
     /** The plan of COMMENT ON. An empty text removes the comment, as NULL does. */
     Plan.Defining bind(Statement.Comment statement) {
         String text = statement.text().filter(given -> !given.isEmpty()).orElse(null);
-        statement.column().ifPresentOrElse(column -> columns.comment(column, text), () -> draft.comment = text);
+        if (statement.constraint().isEmpty()) {
+            statement.column().ifPresentOrElse(column -> columns.comment(column, text), () -> draft.comment = text);
+        } else {
+            String constraint = constraints.find(statement.constraint().get());
+            if (constraint != null && draft.keepsRules()) {
+                draft.notes.comment(constraint, text);
+            } else {
+                draft.binding.warnWithoutEffect(
+                        "COMMENT ON CONSTRAINT", "the table has no record of such a constraint");
+            }
+        }
         return plan(statement.position());
     }
 

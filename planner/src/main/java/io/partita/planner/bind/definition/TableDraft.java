@@ -20,6 +20,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableColumns;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.PendingChange;
@@ -58,6 +59,7 @@ final class TableDraft {
     /** Null for a new table. */
     final @Nullable SqlTable before;
 
+    final DraftNotes notes;
     final List<Slot> columns = new ArrayList<>();
     final List<IndexDefinition> indexes = new ArrayList<>();
     final List<TableConstraint> constraints = new ArrayList<>();
@@ -132,6 +134,10 @@ final class TableDraft {
         @Nullable
         String generated;
 
+        /** The declared type for which its own stands in. */
+        @Nullable
+        String alias;
+
         boolean becomesRequired;
 
         /** Whether the rows have to pass the checks of its domain again. */
@@ -172,6 +178,7 @@ final class TableDraft {
     TableDraft(Binding binding, String name) {
         this.binding = binding;
         this.before = null;
+        this.notes = new DraftNotes(this, CatalogNotes.NONE);
         this.name = name;
     }
 
@@ -187,9 +194,11 @@ final class TableDraft {
         packed.putAll(rules.packed());
         options.putAll(definition.schema().options());
         stamped.addAll(rules.stamped());
+        notes = new DraftNotes(this, rules.declarations().notes());
         idleIndexes.putAll(rules.declarations().idleIndexes());
         for (Slot slot : columns) {
             slot.userType = rules.declarations().types().get(slot.name());
+            slot.alias = rules.declarations().notes().aliases().get(slot.name());
             slot.generated = rules.declarations().generated().get(slot.name());
         }
         sequences.addAll(rules.sequences());
@@ -316,7 +325,8 @@ final class TableDraft {
                 columns.stream()
                         .filter(slot -> slot.generated != null)
                         .collect(Collectors.toMap(Slot::name, slot -> slot.generated)),
-                idleIndexes);
+                idleIndexes,
+                notes.result());
     }
 
     /** Changes the text of each expression over its columns. The edit gives null for null. */

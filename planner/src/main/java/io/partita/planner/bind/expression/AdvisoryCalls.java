@@ -27,6 +27,9 @@ final class AdvisoryCalls {
         }
         binding.sideEffects()
                 .add(function.isOfTransaction() ? SideEffect.LOCKS_FOR_TRANSACTION : SideEffect.LOCKS_FOR_CONNECTION);
+        if (!function.symbol().contains("UNLOCK")) {
+            binding.sideEffects().add(SideEffect.TAKES_LOCK);
+        }
         List<Scalar> keys = expressions.bindAll(call.arguments());
         call.arguments().forEach(key -> binding.parameters().expect(key, SqlType.BIGINT, null));
         return new Scalar.Call(function, keys);

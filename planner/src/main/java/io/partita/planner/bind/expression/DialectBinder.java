@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.TypedInput;
@@ -16,7 +17,6 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
-import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of expressions whose meaning depends on the dialect. */
@@ -180,6 +179,11 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
                 && function.parameter(place).name().equals("zone")
                 && type != SqlType.INTERVAL) {
             return folded(DialectOperand.ZONE.of(value));
+        } else if (binding.has(Meaning.POSTGRESQL_TIMES)
+                && name.equals("TO_CHAR")
+                && place == 1
+                && !(value instanceof Scalar.Constant constant && !DialectOperand.namesZone(constant.value()))) {
+            return DialectOperand.TEMPLATE.of(value);
         } else if (SEE_PADDING.contains(name)) {
             return padded(value);
         }
@@ -253,34 +257,14 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
             return value;
         }
-        ColumnDescription column = new ScalarTypes(scope).describe("", value).inItsForm();
-        SqlType type = column.type();
-        int scale = column.form().type() == SqlType.DOUBLE
-                ? column.form().size()
-                : column.form().scale();
-        SqlType element = column.form().element();
-        if (padding(value) > 0) {
-            return DialectOperand.UNPADDED.of(value);
-        } else if (type == SqlType.JSON) {
-            return text(JsonCoercion.TEXT.of(value), AttributeValue.of(type.name()), AttributeValue.of(0));
-        } else if (element != null) {
-            return text(
-                    value, AttributeValue.of(type.name()), AttributeValue.of(scale), AttributeValue.of(element.name()));
-        }
-        return scale > 0
-                        || type.isTimestamp()
-                        || type == SqlType.TIME
-                        || type == SqlType.DOUBLE
-                        || type == SqlType.BINARY
-                ? text(value, AttributeValue.of(type.name()), AttributeValue.of(scale))
-                : value;
+        return padding(value) > 0
+                ? DialectOperand.UNPADDED.of(value)
+                : DialectFunction.textOf(value, new ScalarTypes(scope).describe("", value));
     }
 
-    private static Scalar text(Scalar value, AttributeValue... type) {
-        return new Scalar.Call(
-                DialectFunction.TEXT,
-                Stream.concat(Stream.of(value), Stream.of(type).<Scalar>map(Scalar.Constant::new))
-                        .toList());
+    /** Prepares a scalar for its assignment to a column. */
+    public Scalar assigned(Scalar value, ColumnRule column) {
+        return column.isSqlText() && new ScalarTypes(scope).of(value) != SqlType.STRING ? text(value) : value;
     }
 
     /** Binds a call of {@link RuleText#DIALECT_SWITCH}, or returns null for any other. */

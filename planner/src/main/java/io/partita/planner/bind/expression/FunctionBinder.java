@@ -19,6 +19,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.AttributeTypes;
 import io.partita.planner.model.expression.ClockReading;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.UntypedText;
@@ -39,11 +40,17 @@ import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Calls of functions. */
 public final class FunctionBinder {
+    /** The functions of text that PostgreSQL also has for bytes. */
+    private static final Set<String> OF_BYTES =
+            Set.of("CHAR_LENGTH", "SUBSTRING", "OVERLAY", "TRIM", "LTRIM", "RTRIM", "POSITION");
+
     private final Binding binding;
     private final ExpressionBinder expressions;
 
@@ -259,7 +266,10 @@ public final class FunctionBinder {
                 && binding.has(Meaning.POSTGRESQL_TIMES)) {
             return instant(function, call.arguments().get(0));
         }
-        return call(function, TimeBinder.arguments(call));
+        Scalar result = call(function, TimeBinder.arguments(call));
+        return function.symbol().equals("TO_TIMESTAMP") && binding.has(Meaning.POSTGRESQL_TIMES)
+                ? Conversions.castOf(result, SqlType.TIMESTAMPTZ)
+                : result;
     }
 
     /** Binds {@code TIMESTAMPTZ '..'}, whose offset counts, and TO_TIMESTAMP of a number, which is always one of seconds. */
@@ -287,6 +297,18 @@ public final class FunctionBinder {
         Scalar operand = IntervalBinder.ofDateDifference(expressions.bind(written));
         if (expressions.types().of(operand) != SqlType.INTERVAL) {
             TimeBinder.requirePart(part);
+            SqlType type = expressions.types().of(operand);
+            if (binding.has(Meaning.POSTGRESQL_TIMES)
+                    && (type == SqlType.DATE || type == SqlType.LOCAL_TIMESTAMP)
+                    && part instanceof StringLiteral text
+                    && text.value().equalsIgnoreCase("EPOCH")) {
+                // A local time counts as if it were in UTC.
+                operand = new Scalar.Call(
+                        FunctionLibrary.get("AT_TIME_ZONE").operator(),
+                        List.of(
+                                TimestampTypes.as(operand, SqlType.LOCAL_TIMESTAMP),
+                                new Scalar.Constant(AttributeValue.of("UTC"))));
+            }
             return call("DATE_PART", List.of(part, written), List.of(name, operand));
         } else if (part instanceof StringLiteral text) {
             try {
@@ -328,6 +350,11 @@ public final class FunctionBinder {
                     List.of(arguments.get(whole), arguments.get(1 - whole)),
                     List.of(given.get(whole), given.get(1 - whole)));
         }
+        if (binding.has(Meaning.POSTGRESQL_TEXT)
+                && OF_BYTES.contains(function.symbol())
+                && given.stream().anyMatch(each -> expressions.types().of(each) == SqlType.BINARY)) {
+            return onBytes(function, given);
+        }
         List<Scalar> bound = expressions.documents().arguments(function.signature(), arguments, given);
         if (function.symbol().equals("TO_CHAR") && expressions.types().of(bound.get(0)) == SqlType.INTERVAL) {
             return call("INTERVAL_TO_CHAR", arguments, bound);
@@ -352,6 +379,20 @@ public final class FunctionBinder {
         return function.signature().result().equals("JSON")
                 ? expressions.documents().result(call)
                 : expressions.numbers().typed(call);
+    }
+
+    private static Scalar onBytes(LibraryFunction function, List<Scalar> given) {
+        Scalar call = new Scalar.Call(
+                function,
+                IntStream.range(0, given.size())
+                        .mapToObj(place ->
+                                function.signature().parameter(place).type().equals("STRING")
+                                        ? new Scalar.Call(DialectFunction.BYTES_AS_TEXT, List.of(given.get(place)))
+                                        : given.get(place))
+                        .toList());
+        return function.signature().result().equals("STRING")
+                ? new Scalar.Call(DialectFunction.TEXT_AS_BYTES, List.of(call))
+                : call;
     }
 
     /** The list of the rows that a function makes. */

@@ -9,7 +9,6 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.TypeNames;
@@ -63,6 +62,9 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
             return new ResolvedType(written, null);
         }
         UserType user = binding.catalog().types().find(single.identifier());
+        if (user != null) {
+            binding.definitions().add(user);
+        }
         if (user != null && !single.arguments().isEmpty()) {
             throw BindingRefusals.invalid(
                     "the type " + user.name() + " takes no length; leave it out", written.position());
@@ -71,14 +73,12 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
                     "arrays of a domain are not supported; use an array of " + user.base(), written.position());
         }
         TypeName base = user == null ? unquoted(single) : declared(user.base(), written.position());
-        if (binding.has(Meaning.WIDER_DEFINITIONS) && KEPT_AS_TEXT.contains(base.name())) {
-            binding.warnings()
-                    .add(
-                            new Execution.Warning(
-                                    Execution.Warning.OTHER_TYPE,
-                                    "the type " + base.name()
-                                            + " is TEXT in Partita, so its values are not checked, and are compared as they were written"));
-            base = new TypeName("TEXT", List.of(), written.position());
+        if (KEPT_AS_TEXT.contains(base.name())) {
+            warnOfText(base.name(), binding);
+            String length =
+                    base.arguments().isEmpty() ? "" : "(" + base.arguments().get(0) + ")";
+            base = new TypeName("TEXT", List.of(), written.position())
+                    .standingFor((base.name().startsWith("TIME") ? "TIMETZ" : "VARBIT") + length);
         } else if (!isArray && UNSUPPORTED.contains(base.name())) {
             throw binding.unsupported(
                     QueryErrorCode.INVALID_STATEMENT,
@@ -114,5 +114,14 @@ public record ResolvedType(TypeName builtIn, @Nullable UserType user) {
         } catch (QueryException noType) {
             return type;
         }
+    }
+
+    public static void warnOfText(String type, Binding binding) {
+        binding.warnings()
+                .add(
+                        new Execution.Warning(
+                                Execution.Warning.OTHER_TYPE,
+                                "the type " + type
+                                        + " is TEXT in Partita, so its values are not checked, and are compared as they were written"));
     }
 }

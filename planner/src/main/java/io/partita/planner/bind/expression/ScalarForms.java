@@ -56,6 +56,21 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             AggregateFunction.STDDEV_POP,
             AggregateFunction.STDDEV_SAMP);
 
+    /** These give INTEGER in PostgreSQL. */
+    private static final Set<String> COUNTING = Set.of(
+            "CHAR_LENGTH",
+            "OCTET_LENGTH",
+            "BIT_LENGTH",
+            "POSITION",
+            "STRPOS",
+            "INSTR",
+            "ASCII",
+            "CARDINALITY",
+            "ARRAY_LENGTH",
+            "ARRAY_POSITION",
+            "JSONB_ARRAY_LENGTH",
+            "REGEXP_COUNT");
+
     public ValueForm of(Scalar scalar) {
         return of(scalar, slot -> ValueForm.NONE);
     }
@@ -77,7 +92,9 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
     }
 
     private ValueForm of(Scalar.Call call, IntFunction<ValueForm> operand, ScalarFunction function) {
-        if (function == DialectFunction.WHOLE_QUOTIENT) {
+        if (function instanceof LibraryFunction && COUNTING.contains(function.symbol())) {
+            return ValueForm.INTEGER;
+        } else if (function == DialectFunction.WHOLE_QUOTIENT) {
             ValueForm dividend = operand.apply(0);
             ValueForm divisor = operand.apply(1);
             return dividend.isWhole()

@@ -188,6 +188,21 @@ public record TypedNumbers(ExpressionBinder expressions) {
         return compared;
     }
 
+    /** Gives the constants after IN the type of a REAL before it. PostgreSQL does that only for two or more. */
+    List<Scalar> listed(List<Scalar> operands) {
+        boolean areReal = applies()
+                && form(operands.get(0)).equals(ValueForm.REAL)
+                && operands.stream().skip(1).filter(Scalar::isConstant).count() > 1
+                && operands.stream().map(this::form).noneMatch(ValueForm.DOUBLE::equals);
+        return areReal
+                ? operands.stream()
+                        .map(each -> each.isConstant() && expressions.types().of(each) != SqlType.STRING
+                                ? FloatConversion.TO_REAL.of(each)
+                                : each)
+                        .toList()
+                : operands;
+    }
+
     /** A quoted literal has become a number by now, so only the text of the statement shows its quotes. */
     private boolean isOpen(Expression written) {
         return written instanceof Expression.Parameter

@@ -29,7 +29,11 @@ record UnroundedValues(ExpressionBinder expressions) {
 
     /** Binds EQUAL, NOT_EQUAL or IN. */
     Scalar test(ScalarFunctions function, List<Expression> written, List<Scalar> bound) {
-        List<Scalar> compared = expressions.compared().of(written, bound);
+        List<Scalar> compared = expressions
+                .compared()
+                .of(
+                        written,
+                        function == ScalarFunctions.IN ? expressions.numbers().listed(bound) : bound);
         int column = function != ScalarFunctions.IN && bound.get(0).isConstant() ? 1 : 0;
         String declared =
                 expressions.binding().has(Meaning.STRICT_TYPES) ? expressions.declaredType(bound.get(column)) : null;

@@ -56,13 +56,23 @@ final class CatalogViews {
     /** A table or view of the user hides a view of the catalog that is named without its schema. */
     static Optional<BoundRelation.Query> bind(Relation.TableReference reference, Binding binding) {
         return Optional.ofNullable(find(reference))
-                .filter(view -> reference.index().isPresent()
-                        || RelationLookup.find(reference.table(), binding.catalog()) == null)
+                .filter(view -> reference.index().isPresent() || !isHidden(reference.table(), binding))
                 .map(view -> new BoundRelation.Query(
                         new BoundRelation.Planned(
                                 new RowNode.Catalog(view, null),
                                 view.descriptions().size(),
                                 ROWS),
                         view.descriptions()));
+    }
+
+    private static boolean isHidden(Identifier name, Binding binding) {
+        try {
+            return RelationLookup.find(name, binding.catalog()) != null;
+        } catch (QueryException failure) {
+            if (!failure.isDenial()) {
+                throw failure;
+            }
+            return false;
+        }
     }
 }

@@ -19,10 +19,12 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
+import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.function.RowFunction;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -349,6 +351,10 @@ final class LateralBinder {
             }
             written.subList(0, 2).forEach(end -> binding.parameters().expect(end, SqlType.TIMESTAMP, null));
             SqlType ends = CommonType.of(types.of(operands.get(0)), types.of(operands.get(1)));
+            if (ends == SqlType.DATE && binding.has(Meaning.POSTGRESQL_TIMES)) {
+                ends = SqlType.TIMESTAMPTZ;
+                operands.subList(0, 2).replaceAll(day -> Conversions.castOf(day, SqlType.TIMESTAMPTZ));
+            }
             return new ElementSource(
                     new Scalar.Call(GeneratedSeries.TIMESTAMPS, operands),
                     ends.isTimestamp() ? ends : SqlType.TIMESTAMP);

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.table;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.bound.BoundHints;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Hints: each a known one with arguments that make sense, or an error. */
 public final class HintBinder {
+    /** A quarter of what a read unit pays for, so that the table can grow while the plan lasts. */
+    private static final int SCANNED_BYTES = 1_024;
+
     /** The tag of a table that holds its scan policy. */
     private static final String SCAN_TAG = "partita:scan";
 
@@ -69,7 +73,9 @@ public final class HintBinder {
                 binding.options().consistentReads(),
                 segments,
                 segments > 0 || segment != null,
-                binding.options().isInUtc());
+                binding.options().isInUtc(),
+                onlyIndex == null ? binding.catalog().deniedRanges(scope.table()) : Set.of(),
+                onlyIndex == null && distrustsTimes());
         ScanPolicy settled = policy == null ? tablePolicy(scope.table()) : policy;
         boolean pinsPath =
                 namedOnly || consistent || onlyIndex != null || !withoutIndexes.isEmpty() || rules.wantsSegments();
@@ -209,5 +215,14 @@ public final class HintBinder {
 
     private static QueryException malformed(Hint hint, String expected) {
         return BindingRefusals.invalid("hint " + hint.name() + " takes " + expected, hint.position());
+    }
+
+    /** A wider read replaces one that may miss rows, as long as the scan policy has room for the whole table. */
+    private boolean distrustsTimes() {
+        SqlTable table = scope.table();
+        return ForeignTimes.of(table.definition()) == ForeignTimes.MISPLACED
+                && binding.options().dialect().isSql()
+                && table.description().size().bytes() < binding.options().scanLimitUnits() * SCANNED_BYTES
+                && binding.catalog().may("Scan", table);
     }
 }

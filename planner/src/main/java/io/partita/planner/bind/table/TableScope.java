@@ -102,14 +102,15 @@ public final class TableScope implements Scope {
         List<PathStep> steps = expression.steps();
         if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
-                return new Scalar.Attribute(
-                        new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size()))));
+                Path path = new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size())));
+                return new Scalar.Attribute(names.use(table, path, expression, use));
             }
             if (steps.isEmpty() && alias != null && !hidesTable(expression.root())) {
                 return new Scalar.WholeItem();
             }
         }
-        return new Scalar.Attribute(new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps)));
+        Path path = new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps));
+        return new Scalar.Attribute(names.use(table, path, expression, use));
     }
 
     /** Before an arrow, a column hides a table of the same name. */

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.Arithmetic;
@@ -8,6 +9,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.StoredForm;
 import io.partita.planner.model.error.QueryException;
@@ -53,6 +55,27 @@ final class AssignedValueBinder {
         return isUntyped(written) || (type == SqlType.ANY && !(written instanceof Expression.PathExpression))
                 ? StoredForm.Origin.UNTYPED
                 : StoredForm.Origin.TEXT;
+    }
+
+    /** Returns the form of an attribute. A time for the attribute by which items expire has to be a number. */
+    static StoredForm form(Binding binding, SqlTable table, String name, SqlType shown, StoredForm.Origin origin) {
+        boolean isExpiry = origin == StoredForm.Origin.TIME
+                && shown.stored() != AttributeType.S
+                && table.definition().columns().stream()
+                        .noneMatch(column -> column.name().equals(name))
+                && expiresBy(binding, table, name);
+        return new StoredForm(name, isExpiry ? SqlType.NUMBER : shown, isExpiry ? StoredForm.Origin.EXPIRY : origin);
+    }
+
+    private static boolean expiresBy(Binding binding, SqlTable table, String attribute) {
+        try {
+            return attribute.equals(binding.catalog().timeToLive(table.name()).attribute());
+        } catch (QueryException failure) {
+            if (!failure.isDenial()) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     /** Refuses a wrong label, or the malformed text of JSON or an array, while its position is known. */

@@ -194,7 +194,9 @@ final class AssignmentBinder {
         boolean standsForStored = type == SqlType.JSON
                 && !(table.isSqlTable() && table.column(path.attribute()).isPresent())
                 && (binding.has(Meaning.JSON_VALUES) || !(written instanceof Expression.Cast));
-        StoredForm form = new StoredForm(
+        StoredForm form = AssignedValueBinder.form(
+                binding,
+                table,
                 path.toString(),
                 shown,
                 standsForStored ? StoredForm.Origin.JSON : AssignedValueBinder.origin(written, type));
@@ -205,7 +207,12 @@ final class AssignmentBinder {
                                 written,
                                 binder.types()
                                         .asTextOfJson(
-                                                binder.ofCatalog().assigned(value, column.type()), column.type())),
+                                                binder.dialect()
+                                                        .assigned(
+                                                                binder.ofCatalog()
+                                                                        .assigned(value, column.type()),
+                                                                column),
+                                                column.type())),
                 column,
                 form);
     }

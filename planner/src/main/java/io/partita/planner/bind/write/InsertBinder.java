@@ -8,6 +8,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.MapLiteral;
 import io.partita.parser.syntax.Expression.RowValue;
+import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
@@ -22,6 +23,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.ShapedText;
 import io.partita.planner.model.catalog.SqlTable;
@@ -115,15 +117,28 @@ public final class InsertBinder {
         if (StoredInsert.isAskedFor(insert)) {
             return new StoredInsert(binding, insert, table).bind();
         }
-        new HintBinder(binding, scope).bind(insert.hints());
+        List<Hint> hints = insert.hints().stream()
+                .filter(hint -> !StoredInsert.keepsOnlyValues(hint))
+                .toList();
+        boolean keepsValues = hints.size() < insert.hints().size();
+        if (keepsValues && (table.isSqlTable() || !(insert.source() instanceof InsertValue))) {
+            throw BindingRefusals.invalid(
+                    "the hint STORED(values) takes VALUE and a document table", insert.position());
+        }
+        new HintBinder(binding, scope).bind(hints);
         ReturningBinder returning = new ReturningBinder(binding, target.scope(), null);
         List<Scalar> items = insert.source() instanceof InsertQuery ? List.of() : items();
         Conflict conflict = conflict();
         WritePlan.Put put = new WritePlan.Put(
                 table,
                 items,
-                rules,
-                defaults,
+                rules.keeping(any -> keepsValues),
+                keepsValues
+                        ? defaults.without(table.columns().stream()
+                                .filter(Column::isNullable)
+                                .map(Column::name)
+                                .toList())
+                        : defaults,
                 conflict,
                 insert.onConflict()
                         .map(clause -> ConflictTargets.of(clause, table, binding))
@@ -260,7 +275,11 @@ public final class InsertBinder {
             value = AssignedValueBinder.time(
                     values,
                     row.get(i),
-                    values.numbers().converted(value, rules.of(name).type()),
+                    values.dialect()
+                            .assigned(
+                                    values.numbers()
+                                            .converted(value, rules.of(name).type()),
+                                    rules.of(name)),
                     rules.of(name));
             operands.add(new Scalar.Constant(AttributeValue.of(name)));
             operands.add(asShown(
@@ -282,7 +301,9 @@ public final class InsertBinder {
             return value;
         }
         AttributeType literal = binding.literals().type(value);
-        StoredForm form = new StoredForm(
+        StoredForm form = AssignedValueBinder.form(
+                binding,
+                table,
                 attribute,
                 binding.names().type(table, attribute),
                 AssignedValueBinder.origin(written, values.types().of(value)));

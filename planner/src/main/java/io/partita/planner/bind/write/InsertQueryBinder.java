@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
@@ -28,6 +29,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -104,7 +106,11 @@ final class InsertQueryBinder {
 
     /** @param copied the table whose items these are, or null */
     private WritePlan ofItems(Plan.Reading query, @Nullable SqlTable copied) {
-        List<ColumnDescription> columns = copied == null ? List.of() : SelectListBinder.known(copied);
+        ColumnDescription.Members image = copied == null && query.columns().size() == 1
+                ? query.columns().get(0).members()
+                : null;
+        SqlTable origin = image == null ? copied : binding.catalog().table(image.table());
+        List<ColumnDescription> columns = origin == null ? List.of() : SelectListBinder.known(origin);
         WritePlan.Put each = each(columns.stream().map(ColumnDescription::label).toList(), columns, put.defaults());
         return new WritePlan.PutEach(each, wholeItems(query), List.of(), namesTable());
     }
@@ -122,12 +128,30 @@ final class InsertQueryBinder {
         return new WritePlan.Put(
                 put.table(),
                 put.items(),
-                ColumnRules.ofCopies(put.table().definition(), attributes, columns),
+                ColumnRules.ofCopies(put.table().definition(), attributes, columns)
+                        .keeping(name -> attributes.contains(name)
+                                && isDeclaredAlike(columns.get(attributes.indexOf(name)), name)),
                 defaults,
                 put.conflict(),
                 put.target(),
                 put.update(),
                 put.returned());
+    }
+
+    /** Whether a column of the query is a stored attribute with the declaration of its target, so that a copy has nothing to convert. */
+    private boolean isDeclaredAlike(ColumnDescription column, String target) {
+        return column.table() != null
+                && binding.catalog().hasTable(column.table())
+                && declaredType(binding.catalog().table(column.table()), column.attribute())
+                        .filter(declaredType(put.table(), target).orElse("")::equals)
+                        .isPresent();
+    }
+
+    private static Optional<String> declaredType(SqlTable table, @Nullable String attribute) {
+        return table.definition().columns().stream()
+                .filter(column -> column.name().equals(attribute))
+                .map(ColumnDefinition::typeName)
+                .findFirst();
     }
 
     /** Checks the literals that the query passes straight into columns, and notes such parameters of TIMESTAMPTZ columns. */

@@ -2,6 +2,7 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
@@ -26,7 +27,14 @@ public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable ta
     public static final String HINT = "STORED";
 
     static boolean isAskedFor(Statement.Insert insert) {
-        return insert.hints().stream().anyMatch(hint -> hint.name().equals(HINT));
+        return insert.hints().stream().anyMatch(hint -> hint.name().equals(HINT) && !keepsOnlyValues(hint));
+    }
+
+    /** Returns whether the hint is {@code STORED(values)}, which keeps the values in a document table, and leaves the statement as it is otherwise. */
+    static boolean keepsOnlyValues(Hint hint) {
+        return hint.name().equals(HINT)
+                && hint.arguments().size() == 1
+                && hint.arguments().get(0).equalsIgnoreCase("values");
     }
 
     BoundStatement bind() {

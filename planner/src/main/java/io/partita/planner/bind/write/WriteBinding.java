@@ -170,8 +170,34 @@ public final class WriteBinding {
                 position);
     }
 
-    /** Each clause writes the rows for which it is the first one of its kind whose condition is true. */
+    /** All clauses have to see the same rows, so a source that differs each time becomes a common table. */
     private BoundStatement merge(Statement.Merge merge) {
+        int volatileCalls = binding.stages().volatileCalls();
+        BoundStatement bound = clauses(merge);
+        if (merge.clauses().size() == 1
+                || binding.stages().volatileCalls() == volatileCalls
+                || !(merge.source() instanceof Relation.Derived source)) {
+            return bound;
+        }
+        Position position = source.position();
+        Identifier name = new Identifier("source of MERGE", true, position);
+        Query.CommonTable table =
+                new Query.CommonTable(name, source.columns(), source.query(), Optional.empty(), List.of(), position);
+        Relation named = new Relation.TableReference(name, Optional.empty(), source.alias(), position);
+        return new WriteBinding(
+                        binding, Stream.concat(with.stream(), Stream.of(table)).toList())
+                .clauses(new Statement.Merge(
+                        merge.hints(),
+                        merge.table(),
+                        merge.alias(),
+                        named,
+                        merge.on(),
+                        merge.clauses(),
+                        merge.position()));
+    }
+
+    /** Each clause writes the rows for which it is the first one of its kind whose condition is true. */
+    private BoundStatement clauses(Statement.Merge merge) {
         if (merge.clauses().size() > 1) {
             binding.stages().share(with);
         }

@@ -90,6 +90,13 @@ public final class ReadState implements AutoCloseable {
                 isCluster && all.stream().noneMatch(ReadState::isLongScan) ? new Trial(store, accesses) : null);
     }
 
+    /** Returns a state of the same tables that includes the commits so far. The caller closes it. */
+    public ReadState later() {
+        return snapshot == null || use == Use.NEVER
+                ? CURRENT
+                : new ReadState(snapshot.another(), use, null, optimistic);
+    }
+
     private static boolean isLongScan(TableAccess access) {
         return access.path() instanceof AccessPath.SegmentedScan scan
                 && scan.table().description().size().items() > SMALL_TABLE;
@@ -126,6 +133,11 @@ public final class ReadState implements AutoCloseable {
     /** The snapshot of a request, or null for the current state. */
     public @Nullable Snapshot snapshot() {
         return snapshot == null || use == Use.NEVER ? attempt : snapshot.get();
+    }
+
+    /** The snapshot that all further requests read, or null if they may see later states. */
+    public @Nullable Snapshot lasting() {
+        return snapshot != null && use != Use.NEVER && snapshot.wasAskedFor() ? snapshot.get() : null;
     }
 
     /** Whether a request that may be the only one of its access can read a state of its own. */

@@ -83,6 +83,10 @@ public final class SharedSnapshot {
         return isRefused;
     }
 
+    SharedSnapshot another() {
+        return new SharedSnapshot(store, request);
+    }
+
     /** Adds a user. */
     public synchronized SharedSnapshot retained() {
         users++;

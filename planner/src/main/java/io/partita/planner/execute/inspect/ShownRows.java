@@ -293,7 +293,7 @@ public final class ShownRows {
     private RowCursor views(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
         for (View view : catalog.views().values()) {
-            if (like.matches(view.name())) {
+            if (like.matches(view.name()) && catalog.shows(view)) {
                 add(view.name(), String.join(", ", view.tables()), view.query());
             }
         }
@@ -308,7 +308,7 @@ public final class ShownRows {
 
     private RowCursor view(String name) {
         View view = catalog.views().get(name);
-        if (view == null) {
+        if (view == null || !catalog.shows(view)) {
             throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no view \"" + name + "\"");
         }
         add(name, view.statement());

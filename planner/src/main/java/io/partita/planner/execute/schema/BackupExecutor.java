@@ -36,8 +36,7 @@ public record BackupExecutor(
                 catalog,
                 reads.arguments(),
                 reads.execution(),
-                new TableRestore(
-                        catalog, reads, changes, new TableLifecycle(reads.store(), catalog, changes)::discard));
+                new TableRestore(catalog, reads, changes, new TableLifecycle(reads, catalog, changes)::discard));
     }
 
     public void execute(Plan.OfBackups plan) {

@@ -54,7 +54,7 @@ public final class DefinitionExecutor {
         this.catalog = catalog;
         this.clock = clock;
         this.changes = new TableChanges(catalog, clock, context);
-        this.lifecycle = new TableLifecycle(store, catalog, changes);
+        this.lifecycle = new TableLifecycle(context, catalog, changes);
         this.queries = queries;
         this.regions = new OtherRegions(store, catalog, context.execution());
     }

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.schema;
 
 import io.partita.engine.api.table.ColumnDefault;
+import io.partita.parser.script.ScriptReader;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.Sequences;
@@ -12,6 +13,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -37,9 +39,7 @@ final class SequenceRenaming {
                 .map(catalog::table)
                 .map(catalog::fresh);
         Stream<View> views = catalog.views().values().stream();
-        Stream.<Named>concat(
-                        tables.filter(this::uses),
-                        views.filter(view -> call.matcher(view.query()).find()))
+        Stream.<Named>concat(tables.filter(this::uses), views.filter(view -> draws(view.query())))
                 .findFirst()
                 .ifPresent(user -> {
                     throw new QueryException(
@@ -59,6 +59,13 @@ final class SequenceRenaming {
                                 ? Sequences.nameInRange(
                                                 identity.sequence(), TableTraits.identityRange(table.definition()))
                                         .equalsIgnoreCase(plan.sequence())
-                                : call.matcher(byDefault.clause()).find());
+                                : draws(byDefault.clause()));
+    }
+
+    /** Only a token of the statement begins a call, and no word within a string or a comment. */
+    private boolean draws(String text) {
+        Matcher found = call.matcher(text);
+        return ScriptReader.tokens(text)
+                .anyMatch(token -> found.region(token.offset(), text.length()).lookingAt());
     }
 }

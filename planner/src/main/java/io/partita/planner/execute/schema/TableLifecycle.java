@@ -10,6 +10,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.Statement.Dependents;
+import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -19,6 +20,7 @@ import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -28,12 +30,14 @@ import org.jspecify.annotations.Nullable;
 /** Creates and drops a table together with what depends on it: its sequence and its views. */
 final class TableLifecycle {
     private final ItemStore store;
+    private final Execution execution;
     private final SqlCatalog catalog;
 
     private final TableChanges changes;
 
-    TableLifecycle(ItemStore store, SqlCatalog catalog, TableChanges changes) {
-        this.store = store;
+    TableLifecycle(ReadContext reads, SqlCatalog catalog, TableChanges changes) {
+        this.store = reads.store();
+        this.execution = reads.execution();
         this.catalog = catalog;
         this.changes = changes;
     }
@@ -151,7 +155,7 @@ final class TableLifecycle {
         }
         try {
             changes.drop(plan.table(), plan.followers());
-            views.forEach(view -> ViewTable.delete(store, view));
+            views.forEach(this::dropIfAllowed);
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                 throw QueryException.of(failure);
@@ -185,6 +189,20 @@ final class TableLifecycle {
                 return false;
             }
             throw failure;
+        }
+    }
+
+    /** A user may see the views of her table without the right to change them. */
+    private void dropIfAllowed(String view) {
+        try {
+            ViewTable.delete(store, view);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.VIEW_AFFECTED,
+                    "the view \"" + view + "\" stays without its table: " + failure.getMessage()));
         }
     }
 }

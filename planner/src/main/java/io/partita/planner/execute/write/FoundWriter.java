@@ -1,5 +1,6 @@
 package io.partita.planner.execute.write;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.access.KeyValues;
@@ -20,15 +21,18 @@ final class FoundWriter {
 
     private final SqlTable table;
     private final Set<PrimaryKey> outdated = new HashSet<>();
+    private final MovedRows moved;
     private final GuardedWrites writes;
     private final ReadContext context;
     private final String verb;
     private final boolean isJoined;
 
     FoundWriter(WritePlan.EachFound write, ReadContext context) {
+        this.moved = new MovedRows(write.table(), context);
         this.writes = new GuardedWrites(
                         write.table(), write.guard(), write.assignments(), write.returned(), context.arguments())
                 .carrying(made(write))
+                .reporting(this::ended)
                 .rechecking(write.rechecked(), outdated::add);
         this.table = write.table();
         this.context = context;
@@ -49,6 +53,7 @@ final class FoundWriter {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
             try {
                 write(query, isJoined ? new HashSet<PrimaryKey>()::add : key -> true, chunks);
+                followMoved(query, chunks);
                 for (int round = 1; !outdated.isEmpty(); round++) {
                     if (round == MOST_ROUNDS) {
                         throw contended();
@@ -57,11 +62,34 @@ final class FoundWriter {
                     Set<PrimaryKey> keys = new HashSet<>(outdated);
                     outdated.clear();
                     write(query, keys::remove, chunks);
+                    keys.forEach(key -> moved.note(WriteKeys.schema(table).itemOf(key), false));
+                    followMoved(query, chunks);
                 }
                 return chunks.finish();
             } catch (QueryException failure) {
                 throw chunks.halfWay(failure, "executed again, it also writes those again that it still finds");
             }
+        }
+    }
+
+    private void ended(Item row, boolean isWritten) {
+        outdated.remove(KeyValues.of(WriteKeys.schema(table), row));
+        moved.note(row, isWritten);
+    }
+
+    private void followMoved(Supplier<RowSource> query, ChunkedWrites chunks) {
+        if (outdated.isEmpty()) {
+            moved.follow(
+                    reader -> {
+                        try (RowSource found = query.get()) {
+                            for (AttributeValue row = found.next(); row != null; row = found.next()) {
+                                reader.accept(CollectedRows.item(row));
+                            }
+                        }
+                    },
+                    true,
+                    writes,
+                    chunks);
         }
     }
 

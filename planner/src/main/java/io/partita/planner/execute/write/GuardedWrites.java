@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ final class GuardedWrites {
     private final @Nullable Returned returned;
     private final Arguments arguments;
     private final @Nullable Condition condition;
+    private BiConsumer<Item, Boolean> onEnd = (item, isWritten) -> {};
     private Set<String> carried = Set.of();
     private Set<String> rechecked = Set.of();
     private Consumer<PrimaryKey> onOutdated = key -> {};
@@ -72,6 +74,12 @@ final class GuardedWrites {
     GuardedWrites rechecking(Set<String> attributes, Consumer<PrimaryKey> outdated) {
         rechecked = attributes;
         onOutdated = outdated;
+        return this;
+    }
+
+    /** Reports of each item whether it was written, unless it is to be rechecked. */
+    GuardedWrites reporting(BiConsumer<Item, Boolean> listener) {
+        onEnd = listener;
         return this;
     }
 
@@ -162,6 +170,7 @@ final class GuardedWrites {
             if (outcome instanceof WriteOutcome.Failed failed) {
                 return failed(failed.failure());
             }
+            onEnd.accept(item, true);
             Item image = outcome.response().attributes();
             return Step.over(new Written(
                     1,
@@ -179,7 +188,11 @@ final class GuardedWrites {
                 onOutdated.accept(KeyValues.of(WriteKeys.schema(table), now));
                 return Step.over(Written.NOTHING);
             }
-            return now == null ? ifGone.get() : start(withCarried(now), ifGone);
+            Step step = now == null ? ifGone.get() : start(withCarried(now), ifGone);
+            if (step.next() == null) {
+                onEnd.accept(item, false);
+            }
+            return step;
         }
     }
 }

@@ -112,7 +112,7 @@ final class KeptForm {
     /** Whether a time goes into a declared number, or into the number key of an index. */
     private boolean isTimeForNumber(AttributeValue value) {
         return column.stored() == AttributeType.N
-                && form.origin() == StoredForm.Origin.TIME
+                && form.isOfTime()
                 && value instanceof StringValue time
                 && TimeForm.isTime(time);
     }
@@ -129,7 +129,8 @@ final class KeptForm {
     private boolean isDeclaredTime(StringValue text) {
         return (form.shown().isTimestamp() || form.shown() == SqlType.DATE)
                 && form.origin() != StoredForm.Origin.CAST
-                && TimeForm.isTime(text);
+                && TimeForm.isTime(text)
+                && !column.takesLocalTimes(arguments);
     }
 
     private boolean isDeclaredBoolean() {

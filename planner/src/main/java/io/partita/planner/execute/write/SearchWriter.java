@@ -3,14 +3,17 @@ package io.partita.planner.execute.write;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.access.Cursor;
+import io.partita.planner.execute.access.ReadState;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.OptimisticRun;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.query.read.TableReader;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Search;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SearchWriter {
     private final Search search;
+    private final MovedRows moved;
     private final GuardedWrites writes;
     private final ReadContext context;
     private final String verb;
@@ -28,8 +32,10 @@ final class SearchWriter {
 
     SearchWriter(WritePlan.UpdateEach update, ReadContext context) {
         this.search = update.search();
+        this.moved = new MovedRows(update.table(), context);
         this.writes = new GuardedWrites(
-                update.table(), update.guard(), update.assignments(), update.returned(), context.arguments());
+                        update.table(), update.guard(), update.assignments(), update.returned(), context.arguments())
+                .reporting(moved::note);
         this.context = context;
         this.verb = "updated";
         this.again = isRepeatable(update)
@@ -39,7 +45,9 @@ final class SearchWriter {
 
     SearchWriter(WritePlan.DeleteEach delete, ReadContext context) {
         this.search = delete.search();
-        this.writes = new GuardedWrites(delete.table(), delete.guard(), null, delete.returned(), context.arguments());
+        this.moved = new MovedRows(delete.table(), context);
+        this.writes = new GuardedWrites(delete.table(), delete.guard(), null, delete.returned(), context.arguments())
+                .reporting(moved::note);
         this.context = context;
         this.verb = "deleted";
         this.again = "executed again, it goes on with the others";
@@ -59,7 +67,7 @@ final class SearchWriter {
 
     Written execute() {
         try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
-            try (Cursor<Item> found = find()) {
+            try (Cursor<Item> found = find(context)) {
                 if (search.allFirst() || context.scans().mayBeStopped()) {
                     CollectedRows.forEach(
                             () -> nextRow(found), chunks.memory(), row -> write(CollectedRows.item(row), chunks));
@@ -68,6 +76,10 @@ final class SearchWriter {
                         write(item, chunks);
                     }
                 }
+                chunks.send();
+                if (!(search.access().path() instanceof AccessPath.KeyLookup)) {
+                    moved.follow(this::searchAgain, false, writes, chunks);
+                }
                 return chunks.finish();
             } catch (QueryException failure) {
                 throw chunks.halfWay(failure, again);
@@ -75,10 +87,19 @@ final class SearchWriter {
         }
     }
 
-    private Cursor<Item> find() {
+    private void searchAgain(Consumer<Item> reader) {
+        try (ReadState state = context.state().later();
+                Cursor<Item> found = find(context.again(state))) {
+            for (Item item = found.next(); item != null; item = found.next()) {
+                reader.accept(item);
+            }
+        }
+    }
+
+    private Cursor<Item> find(ReadContext run) {
         Function<ReadContext, Cursor<Item>> opening = in -> TableReader.open(search.access(), in, Demand.ALL);
-        Cursor<Item> confirmed = OptimisticRun.of(context, opening, HeapSize::of);
-        return confirmed == null ? opening.apply(context) : confirmed;
+        Cursor<Item> confirmed = OptimisticRun.of(run, opening, HeapSize::of);
+        return confirmed == null ? opening.apply(run) : confirmed;
     }
 
     private static @Nullable AttributeValue nextRow(Cursor<Item> found) {

@@ -1,10 +1,12 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
@@ -30,6 +32,7 @@ final class CatalogCache {
     private static final long LEAD_MILLIS = REFRESH_MILLIS / 3;
 
     private final ItemStore store;
+    private final CatalogWatch watch;
     private final InstantSource clock;
     private final Executor refresher;
     private final SampleCache<CollectionSizes> sampledCollections;
@@ -40,16 +43,24 @@ final class CatalogCache {
     private final TableUpkeep upkeep;
     private final Map<String, SqlTable> tables = new ConcurrentHashMap<>();
     private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
+    private final Map<String, CallerRights> rights = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
     private volatile long refreshAt;
 
     /** The descriptions that have expired. They show whether samples still hold, and serve while the store gives no new ones. */
     private final Map<String, SqlTable> expired = new ConcurrentHashMap<>();
 
+    /** What the watch showed of each table just before it was described. Guarded by this. */
+    private final Map<String, Object> states = new HashMap<>();
+
+    private List<Object> stateOfViewsAndTypes = List.of();
+    private volatile long watched;
+
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
     CatalogCache(ItemStore store, InstantSource clock, Executor refresher, TableUpkeep upkeep) {
         this.store = store;
+        this.watch = store.catalogWatch();
         this.upkeep = upkeep;
         this.clock = clock;
         this.refresher = refresher;
@@ -114,6 +125,7 @@ final class CatalogCache {
 
     @Nullable
     SqlTable find(String name) {
+        catchUp();
         SqlTable known = tables.get(name);
         try {
             return known == null ? describeOrRecover(name) : known;
@@ -147,7 +159,9 @@ final class CatalogCache {
     @Nullable
     SqlTable describe(String name) {
         try {
+            catchUp();
             long asked = version.get();
+            Object state = watch.stateOf(name);
             TableDescription description = store.describeTable(name);
             SqlTable table = of(description);
             if (views.haveFollowed(table)) {
@@ -157,13 +171,14 @@ final class CatalogCache {
                 upkeep.settle(name, false, SessionOptions.DEFAULT);
                 return of(store.describeTable(name));
             }
-            SqlTable replaced = tables.put(name, table);
+            SqlTable replaced = keep(table, state);
             SqlTable former = expired.remove(name);
             SqlTable before = replaced == null ? former : replaced;
-            if (version.get() != asked || description.status() == TableDescription.Status.CREATING) {
+            boolean isOvertaken = !watch.stateOf(name).equals(state);
+            if (isOvertaken || version.get() != asked || description.status() == TableDescription.Status.CREATING) {
                 // The table may have changed meanwhile, or is not complete yet. The next caller asks again.
                 tables.remove(name, table);
-                if (replaced != null) {
+                if (replaced != null || isOvertaken) {
                     // No refresh looks at the table now, so no plan may rest on its former description.
                     version.incrementAndGet();
                 }
@@ -181,6 +196,56 @@ final class CatalogCache {
                 return null;
             }
             throw QueryException.of(failure);
+        }
+    }
+
+    private synchronized @Nullable SqlTable keep(SqlTable table, Object state) {
+        states.put(table.name(), state);
+        return tables.put(table.name(), table);
+    }
+
+    CatalogWatch watch() {
+        return watch;
+    }
+
+    /** Forgets what the engine has changed. It makes no request. */
+    void catchUp() {
+        try {
+            watch.awaitPublished();
+        } catch (StoreException stopping) {
+            throw QueryException.of(stopping);
+        }
+        if (watch.version() != watched) {
+            forgetChanged();
+        }
+    }
+
+    private synchronized void forgetChanged() {
+        long now = watch.version();
+        List<String> changed = states.keySet().stream()
+                .filter(table -> !watch.stateOf(table).equals(states.get(table)))
+                .toList();
+        changed.forEach(states::remove);
+        // A server does not say which table has changed, so the samples stay until a description differs.
+        changed.forEach(watch.isInProcess() ? this::invalidate : table -> forget(() -> expire(table)));
+        List<Object> state =
+                List.of(watch.stateOf(SystemTable.VIEWS.tableName()), watch.stateOf(SystemTable.TYPES.tableName()));
+        if (!state.equals(stateOfViewsAndTypes)) {
+            stateOfViewsAndTypes = state;
+            forget(() -> {
+                views.expire();
+                types.forget();
+            });
+        }
+        watched = now;
+    }
+
+    private void expire(String name) {
+        timesToLive.remove(name);
+        rights.remove(name);
+        SqlTable table = tables.remove(name);
+        if (table != null) {
+            expired.put(name, table);
         }
     }
 
@@ -206,7 +271,16 @@ final class CatalogCache {
         }
     }
 
+    CallerRights rights(String table) {
+        try {
+            return rights.computeIfAbsent(table, store::rights);
+        } catch (StoreException unanswered) {
+            return CallerRights.UNKNOWN;
+        }
+    }
+
     long version() {
+        catchUp();
         long now = clock.millis();
         if (now >= refreshAt && beginPeriod(now)) {
             inBackground(this::refresh);
@@ -225,9 +299,9 @@ final class CatalogCache {
         boolean isInTime = now <= refreshAt + LEAD_MILLIS;
         if (!isInTime) {
             forget(() -> {
-                expired.putAll(tables);
-                tables.clear();
+                tables.keySet().forEach(this::expire);
                 timesToLive.clear();
+                rights.clear();
                 views.expire();
                 types.forget();
             });
@@ -238,6 +312,7 @@ final class CatalogCache {
 
     private void refresh() {
         timesToLive.clear();
+        rights.clear();
         tables.keySet().forEach(this::describeAgain);
         try {
             views.refresh();
@@ -245,6 +320,12 @@ final class CatalogCache {
         } catch (StoreException | QueryException unreachable) {
             // What is known stays as it is; the next statement will meet the same failure and report it.
         }
+    }
+
+    /** Counts items whose commit is yet to come. A description would not show them. */
+    void writes(String table, long items) {
+        samples.wrote(table);
+        written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
     }
 
     void wrote(String table, long items) {
@@ -257,7 +338,20 @@ final class CatalogCache {
         }
     }
 
-    private void describeAgain(String table) {
+    /** Unlike {@link #describeAgain}, it keeps the sizes, and with them the plans, of an unchanged table. */
+    void forgetIfChanged(SqlTable known) {
+        try {
+            if (!store.describeTable(known.name()).definition().equals(known.definition())) {
+                invalidate(known.name());
+            }
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                invalidate(known.name());
+            }
+        }
+    }
+
+    void describeAgain(String table) {
         try {
             if (describe(table) == null) {
                 invalidate(table);
@@ -280,6 +374,7 @@ final class CatalogCache {
             expired.remove(table);
             tables.remove(table);
             timesToLive.remove(table);
+            rights.remove(table);
             forgetSamples(table);
             views.forget();
         });
@@ -290,6 +385,7 @@ final class CatalogCache {
             expired.clear();
             tables.clear();
             timesToLive.clear();
+            rights.clear();
             views.forget();
             types.forget();
             samples.forgetAll();

@@ -137,6 +137,9 @@ public final class DefinitionText {
             } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
                         || !index.key().nullable().isEmpty()
+                        || (TableTraits.isSqlTable(table)
+                                && index.isGlobal()
+                                && rules.declarations().notes().orders().containsKey(index.name()))
                         || table.index(index.name() + TableKeys.SIBLING).isPresent();
                 if (TableKeys.condition(index.key(), rules.packed()) != null) {
                     following.add(
@@ -236,9 +239,14 @@ public final class DefinitionText {
     /** An index by its columns and expressions. */
     private String body(IndexDefinition index) {
         String condition = TableKeys.condition(index.key(), rules.packed());
-        return TableKeys.parts(index.key().attributes(), rules.packed()).stream()
-                        .map(part -> RuleText.column(part) == null ? "(" + part + ")" : part)
-                        .collect(Collectors.joining(", ", " (", ")"))
+        return " "
+                + rules.declarations()
+                        .notes()
+                        .partList(
+                                index.name(),
+                                TableKeys.parts(index.key().attributes(), rules.packed()).stream()
+                                        .map(part -> RuleText.column(part) == null ? "(" + part + ")" : part)
+                                        .toList())
                 + (index.projection().equals(IndexProjection.ALL)
                         ? ""
                         : " PROJECTION " + projection(index.projection()))
@@ -349,7 +357,7 @@ public final class DefinitionText {
                 .findFirst();
         // A key has a value anyway.
         String type = declared.map(column -> table.key().contains(column.name())
-                        ? columns.get(column.name()).typeText() + byDefault(column)
+                        ? typeText(columns.get(column.name())) + byDefault(column)
                         : type(column))
                 .orElse(SqlType.of(attribute.type()).sqlName());
         return spelt(attribute.name()) + " " + type + role(attribute, schema);
@@ -358,11 +366,24 @@ public final class DefinitionText {
     private String type(ColumnDefinition column) {
         DeclaredType declared = DeclaredType.of(column);
         Column known = columns.get(column.name());
-        return (isForDump() ? exactType(declared, known.typeText()) : known.typeText())
+        return (isForDump() ? exactType(declared, typeText(known)) : typeText(known))
                 + (known.generated() == null ? "" : " GENERATED ALWAYS AS (" + known.generated() + ") STORED")
                 + (declared.isRequired() ? " NOT NULL" : "")
                 + byDefault(column)
                 + (rules.stamped().contains(column.name()) ? " ON UPDATE CURRENT_TIMESTAMP" : "");
+    }
+
+    private String typeText(Column column) {
+        if (column.byDefault() instanceof ColumnDefault.Identity && table.tags().containsKey(TableTraits.SERIAL_TAG)) {
+            return switch (column.declaredType()) {
+                case "SMALLINT" -> "SMALLSERIAL";
+                case "INTEGER" -> "SERIAL";
+                case "BIGINT" -> "BIGSERIAL";
+                default -> column.typeText();
+            };
+        }
+        String alias = rules.declarations().notes().aliases().get(column.name());
+        return alias == null ? column.typeText() : alias + (column.type() == SqlType.LIST ? "[]" : "");
     }
 
     private String byDefault(ColumnDefinition column) {

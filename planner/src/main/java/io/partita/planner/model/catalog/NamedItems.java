@@ -8,39 +8,15 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.request.Page;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads and writes a system table that has an item for each name: the views, sequences or types. */
 final class NamedItems {
     private NamedItems() {}
-
-    /** All items, read consistently; none if the table is not there. */
-    static List<Item> read(ItemStore store, SystemTable table) {
-        List<Item> items = new ArrayList<>();
-        Item start = null;
-        try {
-            do {
-                ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).startingAfter(start);
-                Page page = store.scan(new ScanRequest(table.tableName(), null, 0, 1, options));
-                items.addAll(page.items());
-                start = page.lastKey();
-            } while (start != null);
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
-                return List.of();
-            }
-            throw failure;
-        }
-        return items;
-    }
 
     /** Writes an item; false if the table has one with this key, and that may not be replaced. */
     static boolean put(ItemStore store, SystemTable table, Item item, boolean replaces) {

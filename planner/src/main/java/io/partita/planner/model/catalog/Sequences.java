@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
@@ -68,7 +69,7 @@ public final class Sequences {
 
     /** All sequences, by name. */
     public List<Sequence> all() {
-        return ask(() -> NamedItems.read(store, SystemTable.SEQUENCES)).stream()
+        return ask(() -> SystemTable.SEQUENCES.readAll(store, "")).stream()
                 .map(Sequences::sequence)
                 .sorted(Comparator.comparing(Sequence::name))
                 .toList();
@@ -102,10 +103,21 @@ public final class Sequences {
     /** Creates the sequence of a column, and returns its name. A renamed table keeps its sequence, so the wanted name can be taken. */
     public String createUnderFreeName(Sequence wanted) {
         Sequence sequence = wanted;
-        for (int suffix = 1; !create(sequence); suffix++) {
+        for (int suffix = 1; !createIfFree(sequence); suffix++) {
             sequence = wanted.named(wanted.name() + suffix);
         }
         return sequence.name();
+    }
+
+    private boolean createIfFree(Sequence sequence) {
+        try {
+            return create(sequence);
+        } catch (QueryException failure) {
+            if (!String.valueOf(failure.getMessage()).contains(RefusalTexts.ITEM_OF_OTHER_TABLE)) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     private static Map<String, AttributeValue> attributes(Sequence sequence) {

@@ -1,6 +1,7 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.RecoveryWindow;
@@ -14,6 +15,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -28,9 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +74,7 @@ public final class SqlCatalog {
      * @throws io.partita.planner.model.error.QueryException UNKNOWN_TABLE, naming those that come close, or AMBIGUOUS_NAME
      */
     public Named named(Identifier name) {
+        cache.catchUp();
         SqlTable table = cache.known(name.text());
         if (table != null) {
             return table;
@@ -95,11 +100,9 @@ public final class SqlCatalog {
         return table == null ? similar(name, views()) : table;
     }
 
-    /** A policy denies a name in another letter case before the store says that no table has it. */
+    /** A policy denies the name of a view, or one in another letter case, before the store says that no table has it. */
     private Named inOtherCase(Identifier name, QueryException failure) {
-        if (!name.quoted()
-                && failure.getCause() instanceof StoreException denial
-                && denial.code() == ErrorCode.ACCESS_DENIED) {
+        if (failure.isDenial()) {
             try {
                 return similar(name, views());
             } catch (QueryException none) {
@@ -228,6 +231,10 @@ public final class SqlCatalog {
         return cache.find(name) != null;
     }
 
+    CatalogCache cache() {
+        return cache;
+    }
+
     /** The enums and domains. */
     public UserTypes types() {
         return cache.types();
@@ -255,6 +262,24 @@ public final class SqlCatalog {
     /** When the items of a table expire. It is believed for as long as a description. */
     public TimeToLive timeToLive(String table) {
         return cache.timeToLive(table);
+    }
+
+    /** The ordered indexes that this user may not scan, although she may scan their table. */
+    public Set<String> deniedRanges(SqlTable table) {
+        List<String> ordered = table.definition().indexes().stream()
+                .filter(index -> index.key().ordered())
+                .map(IndexDefinition::name)
+                .toList();
+        Set<String> denied =
+                ordered.isEmpty() ? Set.of() : cache.rights(table.name()).denied();
+        return ordered.stream()
+                .filter(index -> denied.contains(CallerRights.scanOf(index)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns false if the policies are sure to refuse an action on a table. */
+    public boolean may(String action, SqlTable table) {
+        return !cache.rights(table.name()).denied().contains(action);
     }
 
     /** Whether a table has point-in-time recovery; not cached. */
@@ -300,7 +325,20 @@ public final class SqlCatalog {
         return store.capabilities();
     }
 
-    /** All views, by name; not cached. A user who may not read them has none. */
+    /** Whether the user may describe the tables of a view, whose text reveals them. */
+    public boolean shows(View view) {
+        try {
+            view.tables().forEach(this::keysOf);
+            return true;
+        } catch (QueryException failure) {
+            if (!failure.isDenial()) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    /** The views that the store gives this user, by name; not cached. */
     public Map<String, View> views() {
         try {
             return cache.views().read();
@@ -402,6 +440,11 @@ public final class SqlCatalog {
      */
     public void wrote(String table, long items) {
         cache.wrote(table, items);
+    }
+
+    /** Takes note of items that a transaction writes. Its commit then calls {@link #wrote}. */
+    public void writes(String table, long items) {
+        cache.writes(table, items);
     }
 
     /** Forgets what is known of a table, because it was changed. */

@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.table.Fence;
@@ -191,5 +192,10 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
                 || (requires(attribute)
                         && definition().indexes().stream()
                                 .allMatch(index -> index.projection().kind() == IndexProjection.Kind.ALL));
+    }
+
+    /** Whether the timestamps in its keys have only the spellings that SQL writes. */
+    public boolean hasOwnTimes() {
+        return isSqlTable() && ForeignTimes.of(definition()) == ForeignTimes.NONE;
     }
 }

@@ -94,6 +94,7 @@ public final class TableSamples {
         /** By attribute. They take time and memory, so samples have them only after a statement has asked for one. */
         volatile Map<String, ValueShape> shapes = Map.of();
 
+        volatile MemberNames members = MemberNames.NONE;
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
 
@@ -194,6 +195,11 @@ public final class TableSamples {
             recentTypes(table, false);
         }
         return slot.nonText.contains(path);
+    }
+
+    /** The names within the maps of the present sample. It reads nothing. */
+    public MemberNames memberNames(SqlTable table) {
+        return slot(table).members;
     }
 
     /** Whether the present sample has all items of the table. */
@@ -396,6 +402,7 @@ public final class TableSamples {
         if (slot.wantsShapes && (extent == Extent.WHOLE || limit == LISTING_ITEMS || slot.shapes.isEmpty())) {
             slot.shapes = ValueShape.byAttribute(items);
         }
+        slot.members = MemberNames.of(items);
         if (slot.nonText != null) {
             slot.nonText = NonTextPaths.of(items);
         }

@@ -34,6 +34,9 @@ public final class TableTraits {
     /** Marks an identity column that goes on above the values that statements give it. */
     public static final String AUTO_INCREMENT_TAG = "partita.auto_increment";
 
+    /** Marks an identity column that was declared as SERIAL. */
+    public static final String SERIAL_TAG = "partita.serial";
+
     /** Marks a table that has yet to get its rows back after a change of its key. */
     public static final String FILLING_TAG = "partita.filling";
 

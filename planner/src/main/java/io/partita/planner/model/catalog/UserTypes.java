@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ public final class UserTypes {
 
     private final ItemStore store;
     private final Runnable onChange;
+    private final AtomicLong generation = new AtomicLong();
     private final AtomicReference<@Nullable Map<String, UserType>> lastRead = new AtomicReference<>();
 
     /** @param onChange runs when a read finds other types than the read before, on which plans may rest */
@@ -44,17 +46,20 @@ public final class UserTypes {
 
     /** All types by name, as the store has them now. A user who may not read them has none. */
     public Map<String, UserType> all() {
+        long begun = generation.get();
         Map<String, UserType> types = new TreeMap<>();
         try {
-            NamedItems.read(store, TABLE).stream()
-                    .flatMap(UserTypes::decode)
-                    .forEach(type -> types.put(type.name(), type));
+            TABLE.readAll(store, "").stream().flatMap(UserTypes::decode).forEach(type -> types.put(type.name(), type));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.ACCESS_DENIED) {
                 throw QueryException.of(failure);
             }
         }
         Map<String, UserType> before = lastRead.getAndSet(types);
+        if (generation.get() != begun) {
+            // A type has changed during the read, so the next caller reads again.
+            lastRead.set(null);
+        }
         if (before != null && !before.equals(types)) {
             onChange.run();
         }
@@ -89,6 +94,7 @@ public final class UserTypes {
     }
 
     void forget() {
+        generation.incrementAndGet();
         lastRead.set(null);
     }
 
@@ -120,7 +126,7 @@ public final class UserTypes {
      * @return whether this very change is unfinished
      */
     public boolean requireNoOtherChange(UserType before, @Nullable UserType after) {
-        Item marked = NamedItems.read(store, TABLE).stream()
+        Item marked = TABLE.readAll(store, "").stream()
                 .filter(item -> item.get(TARGET) != null
                         && AttributeValue.of(before.name()).equals(item.get(TABLE.partitionKey())))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
@@ -47,8 +48,24 @@ public final class ViewTable {
      * @throws StoreException if the store cannot be read
      */
     public static Map<String, View> read(ItemStore store) {
+        return byName(SystemTable.VIEWS.readAll(store, ""));
+    }
+
+    /** Returns all views, or for a user who may not read their table, the views that the store shows her. */
+    static Map<String, View> readVisible(ItemStore store) {
+        try {
+            return read(store);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return byName(store.visibleViews(SystemTable.VIEWS.tableName()));
+        }
+    }
+
+    private static Map<String, View> byName(List<Item> items) {
         Map<String, View> views = new TreeMap<>();
-        for (Item item : NamedItems.read(store, SystemTable.VIEWS)) {
+        for (Item item : items) {
             View view = view(item);
             if (view != null) {
                 views.put(view.name(), view);

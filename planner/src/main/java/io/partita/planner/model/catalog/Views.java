@@ -38,7 +38,7 @@ final class Views {
     /** All views by name, read anew. */
     Map<String, View> read() {
         long begun = generation.get();
-        Map<String, View> read = ViewTable.read(store);
+        Map<String, View> read = ViewTable.readVisible(store);
         read.replaceAll((name, view) -> inForce(view));
         Map<String, View> before = known;
         known = read;

@@ -11,10 +11,14 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
@@ -171,6 +175,23 @@ public final class ColumnRule {
         return role == Role.PLAIN && !isRequired();
     }
 
+    /** Whether the store takes a value as it is. */
+    boolean canHold(AttributeValue value) {
+        return value.type() == AttributeType.NULL ? takesNull() : role == Role.PLAIN || value.type() == stored;
+    }
+
+    /** Whether an instant becomes the local time of the writer. */
+    public boolean takesLocalTimes(Arguments arguments) {
+        return type.isTimestamp()
+                && arguments.has(Meaning.POSTGRESQL_TIMES)
+                && literalType() == SqlType.LOCAL_TIMESTAMP;
+    }
+
+    /** Whether it is a column of text in a SQL table, which takes other values as a cast spells them. */
+    public boolean isSqlText() {
+        return isOfSqlTable && type() == SqlType.STRING;
+    }
+
     /** Whether an item may not be without it. */
     public boolean isRequired() {
         return declared.isRequired() && role != Role.PRIMARY_KEY;
@@ -205,6 +226,14 @@ public final class ColumnRule {
 
     /** Prepares a value of a query's column. */
     AttributeValue ofColumn(AttributeValue value, ColumnDescription source, Arguments arguments) {
+        if (isSqlText()
+                && arguments.has(Meaning.POSTGRESQL_TEXT)
+                && Truth.isKnown(value)
+                && source.certainType() != SqlType.ANY
+                && source.certainType() != SqlType.JSON) {
+            Scalar text = DialectFunction.textOf(new Scalar.Constant(value), source);
+            return Objects.requireNonNull(text.evaluate(Row.EMPTY, arguments));
+        }
         FloatConversion conversion =
                 arguments.has(Meaning.TYPED_NUMBERS) ? FloatConversion.between(source.certainForm(), type) : null;
         return conversion != null
@@ -263,7 +292,12 @@ public final class ColumnRule {
             return value;
         }
         AttributeValue converted = converted(value, arguments);
-        if (ofLocalTime != null && arguments.execution() != null && !TimeValues.isInstant(converted)) {
+        if (value instanceof StringValue
+                && takesLocalTimes(arguments)
+                && converted instanceof StringValue text
+                && text.value().endsWith("Z")) {
+            return TimeValues.stored(converted, SqlType.LOCAL_TIMESTAMP, arguments);
+        } else if (ofLocalTime != null && arguments.execution() != null && !TimeValues.isInstant(converted)) {
             arguments.execution().warn(ofLocalTime);
         }
         return value.type() == AttributeType.N && role == Role.PLAIN ? value : converted;

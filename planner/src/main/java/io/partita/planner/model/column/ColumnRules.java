@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,11 +36,14 @@ public final class ColumnRules {
     private final String tableName;
     private final boolean isClosed;
     private final Declarations declarations;
+    private final Set<String> kept = new HashSet<>();
+    private final boolean isSqlTable;
     private final Set<String> quoted = new HashSet<>();
     private final Map<String, ColumnDescription> sources = new HashMap<>();
 
     private ColumnRules(TableDefinition table) {
         this.tableName = table.name();
+        this.isSqlTable = TableTraits.isSqlTable(table);
         this.declarations = Declarations.of(table);
         this.isClosed = TableTraits.isClosed(table);
         table.columns().forEach(column -> rules.put(column.name(), rule(column, Role.PLAIN, table)));
@@ -82,6 +86,14 @@ public final class ColumnRules {
                 .map(ColumnRule::name)
                 .forEach(copies.quoted::add);
         return copies;
+    }
+
+    /** Lets some attributes of a document table stay as their application has written them. */
+    public ColumnRules keeping(Predicate<String> attributes) {
+        if (!isSqlTable) {
+            rules.keySet().stream().filter(attributes).forEach(kept::add);
+        }
+        return this;
     }
 
     private void addKey(TableDefinition table, KeyAttribute key, Role role) {
@@ -148,6 +160,9 @@ public final class ColumnRules {
                 throw undeclared(attribute.getKey());
             }
             AttributeValue value = attribute.getValue();
+            if (kept.contains(attribute.getKey()) && rule.canHold(value)) {
+                continue;
+            }
             AttributeValue given =
                     !quoted.isEmpty() && quoted.contains(attribute.getKey()) ? JsonCoercion.TEXT.apply(value) : value;
             if (rule != null && sources.containsKey(attribute.getKey())) {

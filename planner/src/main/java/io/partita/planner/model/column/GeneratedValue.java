@@ -1,16 +1,22 @@
 package io.partita.planner.model.column;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.ScalarFunction;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the result of the expression of a generated column what the column stores. NULL leaves the attribute out. */
-public record GeneratedValue(ColumnRule column) implements ScalarFunction {
+/**
+ * Makes the result of the expression of a generated column what the column stores. NULL leaves the attribute out.
+ *
+ * @param inputs in a document table, the attributes that the expression reads. An item without any of them is of another kind, and keeps its own value
+ */
+public record GeneratedValue(ColumnRule column, Set<String> inputs) implements RowRules.Generating {
     @Override
     public String symbol() {
         return "generated";
@@ -23,8 +29,14 @@ public record GeneratedValue(ColumnRule column) implements ScalarFunction {
             if (column.isRequired()) {
                 throw column.missing();
             }
-            return null;
+            return !inputs.isEmpty() && inputs.stream().allMatch(input -> attribute(input, row, arguments) == null)
+                    ? attribute(column.name(), row, arguments)
+                    : null;
         }
         return column.assign(value, arguments);
+    }
+
+    private static @Nullable AttributeValue attribute(String name, Row row, Arguments arguments) {
+        return new Scalar.Attribute(Path.of(name)).evaluate(row, arguments);
     }
 }

@@ -10,10 +10,12 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Moments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueJson;
@@ -47,6 +49,8 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         UNTYPED,
         /** An expression of the type DATE or TIMESTAMP. */
         TIME,
+        /** Such a time for the attribute by which items expire. It becomes seconds since 1970. */
+        EXPIRY,
         /** An attribute or a function of text. It stays text, unless it is JSON that replaces a document. */
         TEXT,
         /** JSON for an item of an application. Its arrays and strings stand for the sets and binaries that they replace. */
@@ -84,6 +88,9 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
             conditions.addAll(isShownAs(document, path));
         } else if (isTime(text)) {
             conditions.addAll(TimeForm.differsIf(text, path));
+            if (isOfTime() && TimeValues.isInstant(text)) {
+                conditions.add(TimeForm.isLocal(path));
+            }
         } else {
             for (AttributeType type : SCALARS) {
                 if (scalar(text, type) != null) {
@@ -114,8 +121,11 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
             return text;
         } else if ((type == AttributeType.M || ARRAYS.contains(type)) && resemblesJson(text.value())) {
             return document(text, type, known, arguments);
-        } else if (known != null && isTime(text) && (origin == Origin.TIME || TimeForm.isEvident(text, known))) {
-            return warnedOf(TimeForm.like(text, known, name, arguments), type, arguments);
+        } else if (known != null && isTime(text) && (isOfTime() || TimeForm.isEvident(text, known))) {
+            return warnedOf(
+                    TimeForm.like(TimeForm.ofKind(text, known, arguments), known, name, arguments), type, arguments);
+        } else if (origin == Origin.EXPIRY && isTime(text)) {
+            return AttributeValue.of(Moments.instant(text, arguments, name).getEpochSecond());
         }
         AttributeValue scalar = scalar(text, type);
         if (scalar != null
@@ -149,12 +159,16 @@ public record StoredForm(String name, SqlType shown, Origin origin) implements S
         }
     }
 
+    public boolean isOfTime() {
+        return origin == Origin.TIME || origin == Origin.EXPIRY;
+    }
+
     private boolean keepsText() {
         return origin == Origin.CAST || origin == Origin.JSON;
     }
 
     private boolean isTime(StringValue text) {
-        return (origin == Origin.TIME || origin == Origin.UNTYPED) && TimeForm.isTime(text);
+        return (isOfTime() || origin == Origin.UNTYPED) && TimeForm.isTime(text);
     }
 
     /** The number, boolean or bytes that {@code getString} spells so, or null. */

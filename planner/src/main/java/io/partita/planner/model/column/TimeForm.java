@@ -12,13 +12,18 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Moments;
+import io.partita.planner.model.expression.TimeKeys;
+import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatterBuilder;
@@ -28,18 +33,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Writes a time in the form of the one that it replaces: seconds or milliseconds since 1970, or text with an offset. */
 public final class TimeForm {
     private static final Pattern DATE = Pattern.compile("\\d{4}-\\d\\d-\\d\\d");
 
-    /** The groups are the separator, the fraction and the offset. */
-    private static final Pattern INSTANT =
-            Pattern.compile("\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d:\\d\\d(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:\\d\\d)");
+    /** The groups are the separator, the fraction, the offset and the region. */
+    private static final Pattern INSTANT = Pattern.compile(
+            "\\d{4}-\\d\\d-\\d\\d([T ])\\d\\d:\\d\\d(?::\\d\\d)?(?:\\.(\\d{1,9}))?(Z|[-+]\\d\\d:\\d\\d)(?:\\[(.+)])?");
 
-    /** The lengths of a timestamp with an offset such as -07:00, and a fraction of 0, 3, 6, 7 or 9 digits. */
-    private static final List<Operand> LENGTHS_WITH_OFFSET = Stream.of(25, 29, 32, 33, 35)
+    /** The lengths of a timestamp with an offset such as -07:00, without seconds or with a fraction of 0, 3, 6, 7 or 9 digits. */
+    private static final List<Operand> LENGTHS_WITH_OFFSET = Stream.of(22, 25, 29, 32, 33, 35)
             .map(length -> Operand.of(AttributeValue.of(length)))
             .toList();
 
@@ -47,6 +53,9 @@ public final class TimeForm {
 
     /** Smaller numbers are more likely counts, years, or dates such as 20240501. */
     private static final BigDecimal LEAST_EVIDENT = new BigDecimal("1E8");
+
+    private static final String MICROSECONDS = "0000-01-01T00:00:00.000000";
+    private static final int MINUTE = "0000-01-01T00:00".length();
 
     private TimeForm() {}
 
@@ -76,22 +85,61 @@ public final class TimeForm {
                 time.value().endsWith("Z")
                         ? Condition.equal(length, LENGTH_WITHOUT_FRACTION)
                         : new Condition.Contains(path, Operand.of(AttributeValue.of("Z"))),
-                new Condition.In(length, LENGTHS_WITH_OFFSET));
+                new Condition.Contains(path, Operand.of(AttributeValue.of("]"))),
+                new Condition.In(length, LENGTHS_WITH_OFFSET),
+                new Condition.In(path, respellings(time.value())));
+    }
+
+    /** The texts in which Java and Python have the same time. */
+    private static List<Operand> respellings(String time) {
+        String zone = time.endsWith("Z") ? "Z" : "";
+        String local = time.substring(0, time.length() - zone.length());
+        String micros = local.length() < MICROSECONDS.length() ? local + MICROSECONDS.substring(local.length()) : local;
+        return IntStream.of(MINUTE, TimeKeys.SECOND, TimeKeys.MILLISECOND, micros.length())
+                .filter(end -> end == micros.length() || MICROSECONDS.endsWith(micros.substring(end)))
+                .mapToObj(end -> micros.substring(0, end) + zone)
+                .flatMap(text -> Stream.of(text.replace(' ', 'T'), text.replace('T', ' ')))
+                .filter(text -> !text.equals(time))
+                .distinct()
+                .map(text -> Operand.of(AttributeValue.of(text)))
+                .toList();
     }
 
     /**
-     * The time in the form of the stored value; the text itself if that is a local time, or no time.
+     * The time in the form of the stored value; the text itself if that is another local time, or no time. An unchanged time keeps its text.
      *
      * @throws QueryException INVALID_VALUE if the number would be read in the other unit
      */
     public static AttributeValue like(StringValue time, AttributeValue stored, String name, Arguments arguments) {
         if (stored instanceof NumberValue number) {
+            Moments.warnIfAmbiguous(number, arguments);
             return number(instant(time, stored, arguments), number.value(), name);
         } else if (stored instanceof StringValue text && isTime(text)) {
             Matcher form = INSTANT.matcher(text.value());
-            return form.matches() ? text(instant(time, stored, arguments), form) : time;
+            if (!form.matches()) {
+                return Moments.of(time).equals(Moments.of(text)) ? text : time;
+            }
+            Instant instant = instant(time, stored, arguments);
+            return instant.equals(instant(text, stored, arguments)) ? text : text(instant, form);
         }
         return time;
+    }
+
+    /** Returns an instant as a local time if it replaces one, because the application may be unable to read a zone. */
+    static StringValue ofKind(StringValue time, AttributeValue stored, Arguments arguments) {
+        return stored instanceof StringValue text
+                        && isTime(text)
+                        && Moments.of(text) instanceof LocalDateTime
+                        && TimeValues.isInstant(time)
+                ? (StringValue) TimeValues.stored(time, SqlType.LOCAL_TIMESTAMP, arguments)
+                : time;
+    }
+
+    /** The condition under which {@link #ofKind} may change an instant. */
+    static Condition isLocal(Path path) {
+        return new Condition.And(List.of(
+                new Condition.Contains(path, Operand.of(AttributeValue.of(":"))),
+                new Condition.Not(new Condition.Contains(path, Operand.of(AttributeValue.of("Z"))))));
     }
 
     /** A local time that occurs twice, when clocks are set back, keeps the offset that the stored one has in the session. */
@@ -123,6 +171,7 @@ public final class TimeForm {
 
     private static AttributeValue text(Instant instant, Matcher form) {
         int digits = form.group(2) == null ? 0 : form.group(2).length();
+        ZonedDateTime there = instant.atZone(zone(form));
         String local = new DateTimeFormatterBuilder()
                 .appendPattern("uuuu-MM-dd")
                 .appendLiteral(form.group(1))
@@ -133,7 +182,16 @@ public final class TimeForm {
                         9,
                         true)
                 .toFormatter(Locale.ROOT)
-                .format(instant.atOffset(ZoneOffset.of(form.group(3))));
-        return AttributeValue.of(local + form.group(3));
+                .format(there);
+        return AttributeValue.of(
+                local + (form.group(4) == null ? form.group(3) : there.getOffset() + "[" + form.group(4) + "]"));
+    }
+
+    private static ZoneId zone(Matcher form) {
+        try {
+            return ZoneId.of(form.group(form.group(4) == null ? 3 : 4));
+        } catch (DateTimeException unknownRegion) {
+            return ZoneOffset.of(form.group(3));
+        }
     }
 }

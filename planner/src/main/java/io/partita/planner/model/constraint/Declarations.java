@@ -17,8 +17,11 @@ import java.util.Map;
  * @param idleIndexes the columns of each index that has no effect. Its name is kept so that a later migration can drop it
  */
 public record Declarations(
-        Map<String, UserType> types, Map<String, String> generated, Map<String, List<String>> idleIndexes) {
-    public static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of());
+        Map<String, UserType> types,
+        Map<String, String> generated,
+        Map<String, List<String>> idleIndexes,
+        CatalogNotes notes) {
+    public static final Declarations NONE = new Declarations(Map.of(), Map.of(), Map.of(), CatalogNotes.NONE);
 
     public Declarations {
         types = Map.copyOf(types);

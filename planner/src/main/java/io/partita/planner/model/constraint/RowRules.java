@@ -10,6 +10,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.PackedSqlValues;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.predicate.AttributePaths;
 import java.util.HashMap;
@@ -68,6 +69,21 @@ public record RowRules(
         if (rowIds != null) {
             attributes.computeIfAbsent(PackedKey.ROW_ID, absent -> rowIds.get());
         }
+        return Item.of(attributes);
+    }
+
+    /** Returns a changed row without the values that were generated for it before, so that they go when their inputs do. */
+    public Item withoutGenerated(Item changed, @Nullable Item before) {
+        if (generated.isEmpty() || before == null) {
+            return changed;
+        }
+        Map<String, AttributeValue> attributes = new HashMap<>(changed.attributes());
+        generated.forEach((column, value) -> {
+            if (((Generating) ((Scalar.Call) value).function())
+                    .inputs().stream().anyMatch(input -> before.get(input) != null)) {
+                attributes.remove(column);
+            }
+        });
         return Item.of(attributes);
     }
 
@@ -158,5 +174,11 @@ public record RowRules(
                     .breaking(name, table);
         }
         return null;
+    }
+
+    /** The function of a generated column. */
+    public interface Generating extends ScalarFunction {
+        /** In a document table, the attributes that its expression reads. */
+        Set<String> inputs();
     }
 }

@@ -92,6 +92,7 @@ final class RulesEncoding {
         if (rules.withConstraints(rules.constraints(), 0).equals(TableRules.NONE)) {
             return Map.of();
         }
+        CatalogNotes notes = rules.declarations().notes();
         Members members = new Members()
                 .put("version", rules.version())
                 .putIfSet("newerChild", rules.childVersion() > FIRST_VERSION)
@@ -106,11 +107,11 @@ final class RulesEncoding {
                 .put("stamped", rules.stamped())
                 .putMap("types", rules.declarations().types(), UserTypeEncoding::encode)
                 .putMap("generated", rules.declarations().generated(), AttributeValue::of)
-                .putMap(
-                        "idleIndexes",
-                        rules.declarations().idleIndexes(),
-                        columns -> AttributeValue.of(
-                                columns.stream().map(AttributeValue::of).toList()))
+                .putMap("idleIndexes", rules.declarations().idleIndexes(), RulesEncoding::textList)
+                .putMap("aliases", notes.aliases(), AttributeValue::of)
+                .putMap("orders", notes.orders(), RulesEncoding::textList)
+                .putMap("methods", notes.methods(), AttributeValue::of)
+                .putMap("comments", notes.comments(), AttributeValue::of)
                 .put("sequences", rules.sequences())
                 .put("referrers", rules.referrers())
                 .put("lastId", rules.lastId());
@@ -353,7 +354,12 @@ final class RulesEncoding {
         return new Declarations(
                 map(rules, "types", (types, column) -> UserTypeEncoding.decode(types.document(column))),
                 map(rules, "generated", StoredMap::text),
-                map(rules, "idleIndexes", RulesEncoding::texts));
+                map(rules, "idleIndexes", RulesEncoding::texts),
+                new CatalogNotes(
+                        map(rules, "aliases", StoredMap::text),
+                        map(rules, "orders", RulesEncoding::texts),
+                        map(rules, "methods", StoredMap::text),
+                        map(rules, "comments", StoredMap::text)));
     }
 
     static <T> Map<String, T> map(StoredMap outer, String name, BiFunction<StoredMap, String, T> decode) {
@@ -372,5 +378,9 @@ final class RulesEncoding {
         return map.list(name).stream()
                 .map(element -> new StoredMap(Map.of(name, element)).text(name))
                 .toList();
+    }
+
+    private static AttributeValue textList(List<String> texts) {
+        return AttributeValue.of(texts.stream().map(AttributeValue::of).toList());
     }
 }

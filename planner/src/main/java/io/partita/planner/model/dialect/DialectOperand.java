@@ -14,12 +14,15 @@ import io.partita.planner.model.type.ArrayText;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Translates or checks an operand, so that a function of all dialects gives PostgreSQL's result. Each keeps the type of its first operand. */
 public enum DialectOperand implements ScalarFunction {
     /** The name of a time zone. */
     ZONE,
+    /** Marks a pattern of TO_CHAR, whose zones then have PostgreSQL's spelling. */
+    TEMPLATE,
     /** Marks a regular expression as an {@link AdvancedPattern}. */
     REGULAR_EXPRESSION,
     /** A pattern of LIKE, and its escape. That may stand before any character. */
@@ -32,6 +35,10 @@ public enum DialectOperand implements ScalarFunction {
     RECTANGULAR,
     /** Two joined arrays. If one had a dimension less, it becomes an element. */
     JOINED;
+
+    public static final String TEMPLATE_MARK = "\0";
+
+    private static final Pattern ZONE_PART = Pattern.compile("(?i)(?:\"[^\"]*+\"|(?!TZ|OF)[^\"])*+(?:TZ|OF)");
 
     public Scalar of(Scalar... operands) {
         return new Scalar.Call(this, List.of(operands));
@@ -64,6 +71,7 @@ public enum DialectOperand implements ScalarFunction {
                 ? AttributeValue.of(
                         switch (this) {
                             case ZONE -> TypedInput.zoneInIso(text.value());
+                            case TEMPLATE -> (namesZone(text) ? TEMPLATE_MARK : "") + text.value();
                             case REGULAR_EXPRESSION -> AdvancedPattern.marked(text.value());
                             case LIKE_PATTERN ->
                                 like(text.value(), operands.get(1).evaluate(row, arguments));
@@ -71,6 +79,12 @@ public enum DialectOperand implements ScalarFunction {
                             case ELEMENT, RECTANGULAR, JOINED -> text.value();
                         })
                 : value;
+    }
+
+    /** Whether a pattern of TO_CHAR has TZ or OF outside its quoted parts. */
+    public static boolean namesZone(AttributeValue pattern) {
+        return pattern instanceof StringValue text
+                && ZONE_PART.matcher(text.value()).lookingAt();
     }
 
     private static String like(String pattern, @Nullable AttributeValue escape) {

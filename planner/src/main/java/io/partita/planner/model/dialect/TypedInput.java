@@ -14,8 +14,8 @@ import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.StoredTimeText;
 import io.partita.planner.model.expression.TimePrecision;
-import io.partita.planner.model.function.TimeZones;
 import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.session.NamedZones;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
@@ -102,7 +102,7 @@ public enum TypedInput implements ScalarFunction {
             Matcher named = NAMED_ZONE.matcher(text);
             if (named.matches()) {
                 time = named.group(1);
-                zone = TimeZones.zone(zoneInIso(named.group(2)));
+                zone = NamedZones.zone(zoneInIso(named.group(2)));
             }
             time = type == SqlType.TIMESTAMPTZ ? time : SpelledTimes.withoutOffset(time);
         }

@@ -3,6 +3,7 @@ package io.partita.planner.model.error;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The one exception of the query layer. Its message names the cause and the cure, and the position where there is text. */
@@ -98,5 +99,16 @@ public final class QueryException extends RuntimeException {
     /** Where in the text, or {@link Position#NONE}. */
     public Position position() {
         return position;
+    }
+
+    /** Whether a statement was refused for its names, types or values, and so may be right under newer definitions. */
+    public boolean mayDependOnDefinitions() {
+        return !(getCause() instanceof StoreException)
+                && Stream.of("21", "22", "23", "42").anyMatch(code().sqlState()::startsWith);
+    }
+
+    /** Whether the store has refused a request for the user's rights. */
+    public boolean isDenial() {
+        return getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED;
     }
 }

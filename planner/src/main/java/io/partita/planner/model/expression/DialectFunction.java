@@ -3,12 +3,15 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.IntegerRange;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that only the dialect {@code postgresql} has. */
@@ -33,6 +36,9 @@ public enum DialectFunction implements ScalarFunction {
             SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() << by.intValue()))),
     INTEGER_SHIFT_RIGHT(
             SqlType.INTEGER, Arithmetic.binary((bits, by) -> BigDecimal.valueOf(bits.intValue() >> by.intValue()))),
+    /** These two give each byte a character of its own, so that the functions of text work on bytes. */
+    BYTES_AS_TEXT(SqlType.STRING, DialectFunction::bytesAsText),
+    TEXT_AS_BYTES(SqlType.BINARY, DialectFunction::textAsBytes),
     /** A timestamp, or an array of them, as JSON spells it. The second operand names its type. */
     JSON_TIME(SqlType.ANY, DialectFunction::jsonTime);
 
@@ -42,6 +48,51 @@ public enum DialectFunction implements ScalarFunction {
     DialectFunction(SqlType result, Evaluation evaluation) {
         this.result = result;
         this.evaluation = evaluation;
+    }
+
+    /** Returns a scalar whose conversion to text gives PostgreSQL's spelling of a value. */
+    public static Scalar textOf(Scalar value, ColumnDescription described) {
+        ColumnDescription column = described.inItsForm();
+        SqlType type = column.type();
+        int scale = column.form().type() == SqlType.DOUBLE
+                ? column.form().size()
+                : column.form().scale();
+        SqlType element = column.form().element();
+        if (type == SqlType.JSON) {
+            return textCall(JsonCoercion.TEXT.of(value), AttributeValue.of(type.name()), AttributeValue.of(0));
+        } else if (element != null) {
+            return textCall(
+                    value, AttributeValue.of(type.name()), AttributeValue.of(scale), AttributeValue.of(element.name()));
+        }
+        return scale > 0
+                        || type.isTimestamp()
+                        || type == SqlType.TIME
+                        || type == SqlType.DOUBLE
+                        || type == SqlType.BINARY
+                ? textCall(value, AttributeValue.of(type.name()), AttributeValue.of(scale))
+                : value;
+    }
+
+    private static Scalar textCall(Scalar value, AttributeValue... type) {
+        return new Scalar.Call(
+                TEXT,
+                Stream.concat(Stream.of(value), Stream.of(type).<Scalar>map(Scalar.Constant::new))
+                        .toList());
+    }
+
+    private static @Nullable AttributeValue bytesAsText(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return (value instanceof AttributeValue.StringValue text ? TypedText.BYTEA.read(text.value()) : value)
+                        instanceof AttributeValue.BinaryValue binary
+                ? AttributeValue.of(new String(binary.bytes(), StandardCharsets.ISO_8859_1))
+                : value;
+    }
+
+    private static @Nullable AttributeValue textAsBytes(List<Scalar> operands, Row row, Arguments arguments) {
+        AttributeValue value = operands.get(0).evaluate(row, arguments);
+        return value instanceof AttributeValue.StringValue text
+                ? AttributeValue.of(text.value().getBytes(StandardCharsets.ISO_8859_1))
+                : value;
     }
 
     private static @Nullable AttributeValue text(List<Scalar> operands, Row row, Arguments arguments) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -44,7 +45,24 @@ public final class Moments {
 
     /** The same; what names a moment comes as a ZonedDateTime in the zone of the session. */
     public static Temporal of(AttributeValue value, Arguments arguments) {
+        if (value instanceof AttributeValue.NumberValue number) {
+            warnIfAmbiguous(number, arguments);
+        }
         return inSessionZone(of(value), arguments);
+    }
+
+    /** Warns of a number that counts as seconds, but is more likely the milliseconds of a day near 1970. */
+    public static void warnIfAmbiguous(AttributeValue.NumberValue number, Arguments arguments) {
+        if (arguments.execution() != null
+                && !isMilliseconds(number.value())
+                && isMilliseconds(number.value().movePointRight(1))) {
+            arguments
+                    .execution()
+                    .warn(
+                            new Execution.Warning(
+                                    Execution.Warning.OTHER_TYPE,
+                                    "a number of eleven digits counts as seconds since 1970, which is centuries away; if it is milliseconds, read FROM_UNIXTIME(x / 1000.0), and write UNIX_TIMESTAMP(…) * 1000"));
+        }
     }
 
     static Temporal inSessionZone(Temporal temporal, Arguments arguments) {

@@ -91,7 +91,7 @@ public final class ScalarText {
         if (call.function().isImplicit()
                 || call.function() == ScalarFunctions.TIME_ORDER
                 || call.function() == ScalarFunctions.TIME_FORM
-                || call.function() == TimeKeys.SPELLINGS) {
+                || call.function() instanceof TimeKeys) {
             return text(call.operands().get(0), surrounding);
         }
         if (call.function() == KeyFunction.PREFIXED) {

@@ -17,7 +17,7 @@ public final class Spread {
                 || (scalar instanceof Scalar.Call call
                         && (call.function() == KeyFunction.SHARDS
                                 || call.function() == Coercion.ELEMENTS
-                                || call.function() == TimeKeys.SPELLINGS
+                                || call.function() instanceof TimeKeys
                                 || (derives(call) && isSpread(call.operands().get(0)))));
     }
 

@@ -144,7 +144,7 @@ final class TemporalParser {
             return wall.atOffset(offset(sign == '-' ? -1 : 1));
         }
         String zone = text.substring(next);
-        return zone.equalsIgnoreCase("Z")
+        return zone.equalsIgnoreCase("Z") || (zone.startsWith("Z[") && zone.endsWith("]"))
                 ? wall.atOffset(ZoneOffset.UTC)
                 : wall.atZone(ZoneId.of(zone)).toOffsetDateTime();
     }

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  * written now.
  */
 public enum TimeKeys implements ScalarFunction {
-    SPELLINGS;
+    SPELLINGS,
+    /** Adds what Java, JavaScript and Python write, for the keys of a document table. */
+    OF_APPLICATIONS;
 
     /** Behind every text that a time begins with, and every digit. */
     private static final String END = "~";
 
     private static final int DATE = 10;
-    private static final int SECOND = 19;
+    public static final int SECOND = 19;
+    private static final int MICROSECOND = 26;
 
     /** The length of a timestamp up to its milliseconds. */
     public static final int MILLISECOND = 23;
@@ -45,8 +49,12 @@ public enum TimeKeys implements ScalarFunction {
         INSTANT;
 
         public static Kind of(String text) {
-            return text.endsWith("Z") ? INSTANT : LOCAL_TIME;
+            return text.endsWith("Z") || text.endsWith("+00:00") ? INSTANT : LOCAL_TIME;
         }
+    }
+
+    public static TimeKeys in(boolean hasOwnTimes) {
+        return hasOwnTimes ? SPELLINGS : OF_APPLICATIONS;
     }
 
     /**
@@ -55,13 +63,13 @@ public enum TimeKeys implements ScalarFunction {
      * @param time a constant by which times are compared
      * @param type of the key's column
      */
-    public static Scalar of(Scalar time, SqlType type) {
-        return new Scalar.Call(SPELLINGS, List.of(time, new Scalar.Constant(AttributeValue.of(type.name()))));
+    public Scalar of(Scalar time, SqlType type) {
+        return new Scalar.Call(this, List.of(time, new Scalar.Constant(AttributeValue.of(type.name()))));
     }
 
     /** The time of which a scalar makes keys; null if it does not. */
     public static @Nullable Scalar time(Scalar scalar) {
-        return scalar instanceof Scalar.Call call && call.function() == SPELLINGS
+        return scalar instanceof Scalar.Call call && call.function() instanceof TimeKeys
                 ? call.operands().get(0)
                 : null;
     }
@@ -111,7 +119,7 @@ public enum TimeKeys implements ScalarFunction {
     }
 
     /** The keys of one of the times that the operands of a call stand for. */
-    public static List<AttributeValue> spellings(AttributeValue time, List<Scalar> operands, Arguments arguments) {
+    public List<AttributeValue> spellings(AttributeValue time, List<Scalar> operands, Arguments arguments) {
         if (!(time instanceof StringValue text)) {
             return List.of();
         }
@@ -133,7 +141,30 @@ public enum TimeKeys implements ScalarFunction {
                 keys.add(AttributeValue.of(moment.toInstant().toString()));
             }
         }
+        if (this == OF_APPLICATIONS) {
+            if (shown.indexOf(END) < 0) {
+                addForeign(LocalDateTime.parse(shown), "", "", keys);
+            }
+            if (isWritable(moment)) {
+                addForeign(moment.toLocalDateTime(), "Z", "+00:00", keys);
+            }
+        }
         return keys;
+    }
+
+    /** Java writes digits in threes, and may leave out the seconds. Python writes six digits or none, after a T or a blank. */
+    private static void addForeign(
+            LocalDateTime time, String zoneOfJava, String zoneOfPython, List<AttributeValue> keys) {
+        String text = StoredTimeText.of(time);
+        String micros = text.length() == SECOND ? text : text + "0".repeat(Math.max(0, MICROSECOND - text.length()));
+        Stream.of(
+                        time + zoneOfJava,
+                        micros + zoneOfJava,
+                        micros + zoneOfPython,
+                        micros.replace('T', ' ') + zoneOfPython)
+                .map(AttributeValue::of)
+                .filter(key -> !keys.contains(key))
+                .forEachOrdered(keys::add);
     }
 
     /** Whether a text is long enough for a timestamp with seconds, and has its separators. */
@@ -141,16 +172,6 @@ public enum TimeKeys implements ScalarFunction {
         return text.length() >= SECOND
                 && text.charAt(SECOND - 3) == ':'
                 && (text.charAt(DATE) == 'T' || text.charAt(DATE) == ' ');
-    }
-
-    /** Whether a timestamp ends in an offset other than that of UTC, so that its text sorts hours away from its time. */
-    public static boolean hasOtherOffset(String text) {
-        for (int at = Math.max(SECOND - 3, text.length() - "+02:00".length()); at < text.length() - 2; at++) {
-            if (text.charAt(at) == '+' || text.charAt(at) == '-') {
-                return text.chars().skip(at).anyMatch(digit -> digit >= '1' && digit <= '9');
-            }
-        }
-        return false;
     }
 
     /** Whether two keys of one kind are in different seconds, so that their texts have the order of their times. */
@@ -250,7 +271,7 @@ public enum TimeKeys implements ScalarFunction {
             boolean isOneDay = high != null && high.startsWith(date(low));
             ranges.add(new TextRange(
                     day + begun(low, type).substring(DATE + 1),
-                    day + (isOneDay ? high.substring(DATE + 1) : "") + END));
+                    day + (isOneDay ? ended(high, type).substring(DATE + 1) : END)));
         }
         if (arguments.isInUtc()) {
             return ranges;
@@ -311,8 +332,8 @@ public enum TimeKeys implements ScalarFunction {
 
     /** What no text of the time, or of an earlier one, is behind. */
     private static String ended(String time, SqlType type) {
-        // The Z of .123Z sorts after the further digits of a later time.
-        return (type == SqlType.DATE ? date(time) : time.substring(0, Math.min(time.length(), MILLISECOND))) + END;
+        // The Z of a whole second sorts after all its fractions.
+        return (type == SqlType.DATE ? date(time) : time.substring(0, Math.min(time.length(), SECOND))) + END;
     }
 
     private static List<TextRange> merged(List<TextRange> ranges) {

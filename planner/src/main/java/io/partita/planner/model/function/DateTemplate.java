@@ -1,11 +1,14 @@
 package io.partita.planner.model.function;
 
+import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.error.QueryException;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.Month;
-import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.IsoFields;
@@ -31,6 +34,19 @@ final class DateTemplate {
     private static final Map<String, Part> PARTS = parts();
 
     private DateTemplate() {}
+
+    private static final Map<String, Part> ZONES_OF_POSTGRESQL = Map.of(
+            "OF",
+            new Part(0, ' ', at -> offset(at).replace(":00", "")),
+            "TZ",
+            new Part(0, ' ', DateTemplate::abbreviation));
+
+    private static String abbreviation(Temporal at) {
+        String name = at instanceof ZonedDateTime
+                ? DateTimeFormatter.ofPattern("zzz", Locale.US).format(at)
+                : "";
+        return name.equals("Z") ? "UTC" : name.replace(":00", "");
+    }
 
     private static Map<String, Part> parts() {
         Map<String, Part> parts = new LinkedHashMap<>();
@@ -98,7 +114,8 @@ final class DateTemplate {
 
     /** A time without an offset is taken for one in UTC. */
     private static String offset(Temporal at) {
-        String offset = at instanceof OffsetDateTime moment ? moment.getOffset().getId() : "Z";
+        String offset =
+                at.isSupported(ChronoField.OFFSET_SECONDS) ? ZoneOffset.from(at).getId() : "Z";
         return offset.equals("Z") ? "+00:00" : offset;
     }
 
@@ -110,7 +127,8 @@ final class DateTemplate {
     static String fill(String pattern, Temporal moment) {
         StringBuilder filled = new StringBuilder();
         boolean trimmed = false;
-        int at = 0;
+        boolean isOfPostgresql = pattern.startsWith(DialectOperand.TEMPLATE_MARK);
+        int at = isOfPostgresql ? 1 : 0;
         while (at < pattern.length()) {
             char sign = pattern.charAt(at);
             if (sign == '"') {
@@ -126,7 +144,11 @@ final class DateTemplate {
                 at += 2;
             } else if (Character.isLetter(sign)) {
                 String name = name(pattern, at);
-                filled.append(part(PARTS.get(name), pattern.substring(at, at + name.length()), moment, trimmed));
+                filled.append(part(
+                        isOfPostgresql ? ZONES_OF_POSTGRESQL.getOrDefault(name, PARTS.get(name)) : PARTS.get(name),
+                        pattern.substring(at, at + name.length()),
+                        moment,
+                        trimmed));
                 trimmed = false;
                 at += name.length();
             } else {

@@ -6,6 +6,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.Setting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,10 +25,9 @@ public final class ServerFacts {
     private ServerFacts() {}
 
     static AttributeValue setting(Inputs in) {
-        for (PostgresqlSettings.Setting setting :
-                PostgresqlSettings.of(in.arguments().execution())) {
+        for (Setting setting : Setting.listed().toList()) {
             if (setting.name().equalsIgnoreCase(in.text(0))) {
-                return AttributeValue.of(setting.value());
+                return AttributeValue.of(setting.valueIn(in.arguments().execution()));
             }
         }
         if (in.has(1) && Truth.isTrue(in.value(1))) {

@@ -1,36 +1,20 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import java.time.DateTimeException;
+import io.partita.planner.model.session.NamedZones;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.temporal.Temporal;
-import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Converts between moments and the clocks of a zone. */
 public final class TimeZones {
-    /** These abbreviations mean one offset all year, as in PostgreSQL. */
-    private static final Map<String, Integer> HOURS = Map.of(
-            "EST", -5, "EDT", -4, "CST", -6, "CDT", -5, "MST", -7, "MDT", -6, "PST", -8, "PDT", -7, "CET", 1, "CEST",
-            2);
 
     private TimeZones() {}
-
-    /** Holds the names, which take some milliseconds to load. */
-    private static final class ZoneNames {
-        static final Map<String, String> BY_CAPITALS = ZoneId.getAvailableZoneIds().stream()
-                .collect(Collectors.toMap(id -> id.toUpperCase(Locale.ROOT), id -> id, (first, second) -> first));
-    }
 
     /** A moment becomes the clock of the zone, and a clock the moment at which the zone has it. A date is its midnight in the session. */
     static AttributeValue converted(Inputs in, int timePlace, int zonePlace) {
         Temporal time = in.moment(timePlace);
-        ZoneId zone = zone(in.text(zonePlace));
+        ZoneId zone = NamedZones.zone(in.text(zonePlace));
         return TimeFunctions.text(
                 time instanceof LocalDateTime wall
                         ? wall.atZone(zone).withLaterOffsetAtOverlap()
@@ -38,28 +22,7 @@ public final class TimeZones {
     }
 
     static AttributeValue truncated(Inputs in) {
-        Temporal there = TimeShifts.zoned(in.moment(1), in).withZoneSameInstant(zone(in.text(2)));
+        Temporal there = TimeShifts.zoned(in.moment(1), in).withZoneSameInstant(NamedZones.zone(in.text(2)));
         return TimeFunctions.text(TimeShifts.truncated(there, TimeUnit.valueOf(in.text(0))));
-    }
-
-    /**
-     * The zone of a name in any case, or of an offset.
-     *
-     * @throws QueryException INVALID_VALUE if there is none
-     */
-    public static ZoneId zone(String name) {
-        String capitals = name.strip().toUpperCase(Locale.ROOT);
-        if (HOURS.containsKey(capitals)) {
-            return ZoneOffset.ofHours(HOURS.get(capitals));
-        }
-        try {
-            return ZoneId.of(ZoneNames.BY_CAPITALS.getOrDefault(capitals, capitals));
-        } catch (DateTimeException unknown) {
-            throw QueryException.of(
-                    QueryErrorCode.INVALID_VALUE,
-                    "there is no time zone '" + name.substring(0, Math.min(name.length(), 60))
-                            + "'; write one as 'Europe/Berlin', 'UTC' or '+02:00'",
-                    unknown);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.model.names;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
@@ -12,6 +13,8 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.session.Execution.Warning;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The attributes that one statement names. A statement that spells only declared columns exactly needs no sample. For
@@ -35,6 +39,7 @@ public final class StatementNames {
 
     private final TableSamples samples;
     private final boolean closesSqlTables;
+    private final MemberSlips members;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
@@ -48,9 +53,9 @@ public final class StatementNames {
 
     private record Mention(List<SqlTable> tables, Identifier name, Use use) {}
 
-    /** @param closesSqlTables whether every SQL table counts as closed */
-    public StatementNames(TableSamples samples, boolean closesSqlTables) {
-        this.closesSqlTables = closesSqlTables;
+    public StatementNames(TableSamples samples, SessionOptions options) {
+        this.closesSqlTables = options.has(Meaning.DECLARED_NAMES);
+        this.members = new MemberSlips(samples, options);
         this.samples = samples;
     }
 
@@ -168,6 +173,14 @@ public final class StatementNames {
         return attribute;
     }
 
+    /** Records a use of the steps that follow an attribute, and returns the path. */
+    public Path use(SqlTable table, Path path, PathExpression written, Use use) {
+        if (!path.isTopLevel()) {
+            members.check(table, path, written, use);
+        }
+        return path;
+    }
+
     /** Refuses an unknown name before a dot, if the tables can have no undeclared attribute that it might mean. */
     public void refuseQualifier(List<SqlTable> tables, Identifier name) {
         if (closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
@@ -181,6 +194,7 @@ public final class StatementNames {
 
     /** Records that the statement tests whether an attribute exists, so that its absence is expected. */
     public void tested(String attribute) {
+        members.tested(attribute);
         unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute) && mention.use() == Use.READ
                 ? new Mention(mention.tables(), mention.name(), Use.TESTED)
                 : mention);
@@ -207,18 +221,25 @@ public final class StatementNames {
 
     /** Returns the result, once the whole statement is bound. */
     public SampleDependency dependency() {
+        members.tables().forEach(table -> incomplete.put(table.name(), table));
         if (incomplete.isEmpty() && undeclared.isEmpty()) {
             return SampleDependency.NONE;
         }
         return new SampleDependency(
                 List.copyOf(incomplete.values()),
                 List.copyOf(undeclared.values()),
-                unsampled.values().stream()
-                        .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
-                        .limit(MOST_REPORTED)
-                        .map(this::describe)
-                        .filter(name -> name.use() == Use.READ || name.isSlip())
+                Stream.concat(
+                                unsampled.values().stream()
+                                        .sorted(Comparator.comparing(mention -> mention.use() != Use.READ))
+                                        .limit(MOST_REPORTED)
+                                        .map(this::describe)
+                                        .filter(name -> name.use() == Use.READ || name.isSlip()),
+                                members.checked())
                         .toList());
+    }
+
+    public List<Warning> memberWarnings() {
+        return members.warnings();
     }
 
     /** Warns of the attributes that the statement adds to tables that have had only their declared columns. */
@@ -250,6 +271,7 @@ public final class StatementNames {
                 && columns.stream().noneMatch(column -> column.origin() == Column.Origin.SAMPLED);
         return new UnsampledName(
                 mention.name(),
+                Path.of(written),
                 names(mention.tables()),
                 mention.use(),
                 nearest.orElse(null),

@@ -1,5 +1,6 @@
 package io.partita.planner.model.names;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A name that is neither a declared column nor a sampled attribute. It is unknown unless an item that the statement
  * reads has it.
  *
+ * @param path leads to it from the item
  * @param tables whose items may have it
  * @param nearest the most similar known name, or null
  * @param isSlip whether it is a likely slip of that name
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnsampledName(
         Identifier name,
+        Path path,
         List<String> tables,
         Use use,
         @Nullable String nearest,
@@ -36,7 +39,12 @@ public record UnsampledName(
 
     /** The same name as a likely slip of an attribute that an item has. */
     public UnsampledName asSlipOf(String attribute) {
-        return new UnsampledName(name, tables, use, attribute, true, areAllDeclared, isQualifier);
+        return new UnsampledName(name, path, tables, use, attribute, true, areAllDeclared, isQualifier);
+    }
+
+    UnsampledName tested() {
+        return new UnsampledName(
+                name, path, tables, use == Use.READ ? Use.TESTED : use, nearest, isSlip, areAllDeclared, isQualifier);
     }
 
     /** Whether a write must not change rows if the name is unknown. */
@@ -56,8 +64,9 @@ public record UnsampledName(
     public QueryException refusal() {
         return new QueryException(
                 QueryErrorCode.UNKNOWN_COLUMN,
-                absence() + advice()
-                        + " If the name is right, declare it with ALTER TABLE … ADD COLUMN, or set unknownNames=warn",
+                absence() + advice() + " If the name is right, "
+                        + (path.isTopLevel() ? "declare it with ALTER TABLE … ADD COLUMN, or " : "")
+                        + "set unknownNames=warn",
                 name.position());
     }
 
@@ -76,7 +85,8 @@ public record UnsampledName(
     }
 
     private String noColumn() {
-        return "table \"" + String.join("\" or \"", tables) + "\" has no column \"" + name.text() + "\"";
+        return "table \"" + String.join("\" or \"", tables)
+                + (path.isTopLevel() ? "\" has no column \"" + name.text() + "\"" : "\" has no member " + path);
     }
 
     private String absence() {

@@ -124,8 +124,23 @@ public sealed interface AccessPath {
      * @param fetchesItems whether the items are then read from the table by key, in batches, because the index does
      *     not hold all the attributes that are needed
      */
-    record IndexQuery(SqlTable table, String index, QueryRange range, boolean ascending, boolean fetchesItems)
-            implements AccessPath {}
+    record IndexQuery(
+            SqlTable table,
+            String index,
+            QueryRange range,
+            boolean ascending,
+            boolean fetchesItems,
+            @Nullable AccessChoice byGuard)
+            implements AccessPath {
+        public IndexQuery(SqlTable table, String index, QueryRange range, boolean ascending, boolean fetchesItems) {
+            this(table, index, range, ascending, fetchesItems, null);
+        }
+
+        /** The same with the lookup of a unique value, which a strong read tries first where the index may lag. */
+        public IndexQuery after(AccessChoice lookup) {
+            return new IndexQuery(table, index, range, ascending, fetchesItems, lookup);
+        }
+    }
 
     /**
      * Several of the above, in parallel. An item that two branches reach is returned once.

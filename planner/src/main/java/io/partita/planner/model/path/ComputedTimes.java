@@ -36,7 +36,8 @@ public final class ComputedTimes {
     private static Scalar amongSpellings(KeyPart part, KeyTerm.Equality equality) {
         List<Scalar> operands = new ArrayList<>(List.of(part.value()));
         equality.values()
-                .forEach(value -> operands.add(TimeKeys.of(value, part.type().general())));
+                .forEach(value ->
+                        operands.add(TimeKeys.SPELLINGS.of(value, part.type().general())));
         return new Scalar.Call(ScalarFunctions.IN, operands);
     }
 }

@@ -35,17 +35,19 @@ public final class KeyMatcher {
     private final KeySchema key;
     private final Map<String, KeyParts> packed;
     private final KnownValues known;
+    private final TimeKeys spellings;
 
     public KeyMatcher(KeySchema key, KnownValues known) {
-        this(key, Map.of(), known);
+        this(key, Map.of(), known, TimeKeys.SPELLINGS);
     }
 
     /** For a key of a table or of one of its indexes, which may be packed. */
     public KeyMatcher(SqlTable table, KeySchema key, KnownValues known) {
-        this(key, PackedTerms.of(table, key), known);
+        this(key, PackedTerms.of(table, key), known, TimeKeys.in(table.hasOwnTimes()));
     }
 
-    private KeyMatcher(KeySchema key, Map<String, KeyParts> packed, KnownValues known) {
+    private KeyMatcher(KeySchema key, Map<String, KeyParts> packed, KnownValues known, TimeKeys spellings) {
+        this.spellings = spellings;
         this.packed = packed;
         this.key = key;
         this.known = known;
@@ -94,7 +96,7 @@ public final class KeyMatcher {
                 .min(Comparator.comparingInt(each -> KeyMatch.count(each.term().values())));
     }
 
-    private static KeyMatch.@Nullable Sort sort(KeyAttributeTerms attributeTerms, Set<Scalar> consumed) {
+    private KeyMatch.@Nullable Sort sort(KeyAttributeTerms attributeTerms, Set<Scalar> consumed) {
         Optional<Term<Equality>> equality = fewestValues(attributeTerms);
         if (equality.isPresent()) {
             consume(equality.get(), consumed);
@@ -115,12 +117,12 @@ public final class KeyMatcher {
         }
     }
 
-    private static List<Scalar> values(Term<Equality> equality) {
+    private List<Scalar> values(Term<Equality> equality) {
         SqlType time = KeyTerm.time(equality.conjunct());
         return time == null
                 ? equality.term().values()
                 : equality.term().values().stream()
-                        .map(value -> TimeKeys.of(value, time))
+                        .map(value -> spellings.of(value, time))
                         .toList();
     }
 

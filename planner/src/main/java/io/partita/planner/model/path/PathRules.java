@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param segments of a scan, by hint; 0 for none
  * @param wantsSegments whether a hint asks for segments, which a scan has and a range has not
  * @param isInUtc whether the session computes times as the expressions of indexes do
+ * @param withoutRanges the table and the indexes whose first column serves no range
+ * @param distrustsTimes whether the text of a timestamp in a key may neither bound nor order a read
  */
 public record PathRules(
         boolean namedOnly,
@@ -23,10 +25,13 @@ public record PathRules(
         boolean consistentUnits,
         int segments,
         boolean wantsSegments,
-        boolean isInUtc) {
+        boolean isInUtc,
+        Set<String> withoutRanges,
+        boolean distrustsTimes) {
 
     /** No limits. */
-    public static final PathRules NONE = new PathRules(false, null, Set.of(), false, false, 0, false, false);
+    public static final PathRules NONE =
+            new PathRules(false, null, Set.of(), false, false, 0, false, false, Set.of(), false);
 
     public PathRules {
         withoutIndexes = Set.copyOf(withoutIndexes);

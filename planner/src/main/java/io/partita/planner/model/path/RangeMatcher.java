@@ -27,6 +27,7 @@ public final class RangeMatcher {
     private final List<KeyColumn> columns;
     private final List<Scalar> conjuncts;
     private final KnownValues known;
+    private final TimeKeys spellings;
     private final List<List<Scalar>> equal = new ArrayList<>();
     private final List<End> lows = new ArrayList<>();
     private final List<End> highs = new ArrayList<>();
@@ -39,6 +40,7 @@ public final class RangeMatcher {
         this.columns = key.columns();
         this.conjuncts = conjuncts;
         this.known = known;
+        this.spellings = TimeKeys.in(key.target().table().hasOwnTimes());
     }
 
     /** The range, which is the whole key if no conjunct narrows it. */
@@ -86,7 +88,7 @@ public final class RangeMatcher {
         } else if (column.isSpelt()
                 && (equal.isEmpty() || !column.type().isTimestamp() || !KeyMatch.isOne(equality.values()))) {
             return equality.values().stream()
-                    .map(value -> value.equals(ColumnRange.NULL) ? value : TimeKeys.of(value, column.type()))
+                    .map(value -> value.equals(ColumnRange.NULL) ? value : spellings.of(value, column.type()))
                     .toList();
         }
         return column.type().isTimestamp() && !equality.values().equals(List.of(ColumnRange.NULL))

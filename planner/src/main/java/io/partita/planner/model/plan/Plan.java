@@ -15,11 +15,11 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SettingChange;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.UserType;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -96,15 +96,7 @@ public sealed interface Plan {
     record LockingTables(List<Lock> locks, boolean waits) implements Plan {}
 
     /** A query that calls the functions of advisory locks: those of its transaction, or else those of its connection. */
-    record AdvisoryLocking(Reading query, boolean isOfTransaction) implements Plan {}
-
-    /**
-     * SET lock_timeout or statement_timeout, which a connection executes by itself.
-     *
-     * @param timeout null for that of the connection's properties
-     */
-    record SettingTimeout(boolean isOfStatements, @Nullable Duration timeout, boolean endsWithTransaction)
-            implements Plan {}
+    record AdvisoryLocking(Reading query, boolean isOfTransaction, boolean takesLocks) implements Plan {}
 
     /** Items written by their keys. */
     record Writing(WritePlan write) implements Plan {}
@@ -330,22 +322,27 @@ public sealed interface Plan {
      *
      * @param savepoint its name, where the step is about one
      * @param isolation that BEGIN or SET TRANSACTION names; null for that of the session
+     * @param chains whether COMMIT or ROLLBACK begins another transaction with the same modes
      */
     record Transacting(
             TransactionStep step,
             @Nullable String savepoint,
-            @Nullable Isolation isolation) implements Plan {
+            @Nullable Isolation isolation,
+            boolean chains) implements Plan {
+        public Transacting(TransactionStep step, @Nullable String savepoint, @Nullable Isolation isolation) {
+            this(step, savepoint, isolation, false);
+        }
+
         public Transacting(TransactionStep step, @Nullable String savepoint) {
             this(step, savepoint, null);
         }
     }
 
-    /**
-     * SET TIME ZONE, which the session executes.
-     *
-     * @param zone null for that with which the session began
-     */
-    record SettingTimeZone(@Nullable ZoneId zone, boolean endsWithTransaction) implements Plan {}
+    /** SET and RESET, which the connection executes. RESET ALL has no changes. */
+    record ChangingSettings(List<SettingChange> changes, boolean isLocal, String text) implements Plan {}
+
+    /** A statement about the cursors, prepared statements or properties of a session on PostgreSQL's port, which executes it. */
+    record OfPort(Statement statement) implements Plan {}
 
     /** SET CONSTRAINTS. ALL has no names. */
     record SettingConstraints(Set<String> names, boolean defers) implements Plan {
@@ -354,13 +351,11 @@ public sealed interface Plan {
         }
     }
 
-    /** A setting of another database, which only warns. Unlike a definition, it leaves the transaction open. */
-    record WithoutEffect() implements Plan {}
-
     /** What a statement does to the transaction of its session. */
     enum TransactionStep {
         BEGIN,
         BEGIN_READ_ONLY,
+        BEGIN_READ_WRITE,
         /** SET TRANSACTION with nothing but an isolation level. */
         SET_ISOLATION,
         SET_READ_ONLY,

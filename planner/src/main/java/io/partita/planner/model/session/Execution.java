@@ -49,6 +49,7 @@ public final class Execution extends CallLimit {
     private @Nullable DrawnNumbers drawn;
     private @Nullable Set<Warning> warned;
     private volatile @Nullable StatementClock clock;
+    private volatile ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private volatile Consumer<Progress> listener = progress -> {};
 
@@ -81,6 +82,7 @@ public final class Execution extends CallLimit {
         child.parent = this;
         child.drawn = drawn;
         child.clock = clock;
+        child.readCheck = readCheck;
         child.settings = settings;
         return child;
     }
@@ -116,7 +118,7 @@ public final class Execution extends CallLimit {
         return drawn == null ? new DrawnNumbers() : drawn;
     }
 
-    /** Gives it those {@link PostgresqlSettings} of its connection that differ from the defaults, before it begins. */
+    /** Gives it those {@linkplain Setting settings} of its connection that differ from the defaults, before it begins. */
     public void show(Map<String, String> changed) {
         settings = changed;
     }
@@ -140,6 +142,14 @@ public final class Execution extends CallLimit {
     /** Null where every function of the present gives the start of the statement. */
     public @Nullable StatementClock clock() {
         return clock;
+    }
+
+    public void setReadCheck(ReadCheck check) {
+        readCheck = check;
+    }
+
+    public ReadCheck readCheck() {
+        return readCheck;
     }
 
     /** Names the holder of the advisory locks that the statement takes. */
@@ -409,7 +419,7 @@ public final class Execution extends CallLimit {
         /** A value whose type is not the one that an expression takes, or that its column shows. */
         public static final String OTHER_TYPE = "01P12";
 
-        /** A write that finds its rows in a global index, which may lag behind its table. */
+        /** A write or a strong read that finds its rows in a global index, which may lag behind its table. */
         public static final String LAGGING_INDEX = "01P13";
         /** A lock is left out, or does less than the statement may expect. */
         public static final String NOT_LOCKED = "01P14";
@@ -453,6 +463,11 @@ public final class Execution extends CallLimit {
         /** The statement means something else in the next edition. A connection reports each such difference once. */
         public static final String OLDER_EDITION = "01P60";
 
+        public static Warning withoutEffect(String words) {
+            return new Warning(
+                    WITHOUT_EFFECT, words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita");
+        }
+
         /** The difference continues "with edition=2,". */
         public static Warning ofEdition(String difference) {
             return new Warning(
@@ -469,6 +484,14 @@ public final class Execution extends CallLimit {
      * @param total an estimate
      */
     public record Progress(String task, long rows, long total) {}
+
+    /** Decides whether the answer to a read may be used, and throws if not. */
+    public interface ReadCheck {
+        ReadCheck NONE = snapshot -> {};
+
+        /** Gets what identifies the state that the read has seen if later reads see it too, and otherwise null. */
+        void afterRead(@Nullable Object snapshot);
+    }
 
     /** When an execution must have ended. */
     public interface Deadline {

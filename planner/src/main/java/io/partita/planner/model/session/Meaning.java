@@ -45,6 +45,10 @@ public enum Meaning {
     STRICT_TABLES,
     /** Unless properties say otherwise, statements are atomic, read strongly and lock what they write. */
     STRICT_STATEMENTS,
+    /** A REPEATABLE READ or SERIALIZABLE transaction reads items by key in its snapshot too. */
+    KEYS_IN_SNAPSHOT,
+    /** SET LOCAL ends at a rollback to an earlier savepoint, and outlasts a definition that commits a part of its block. */
+    LOCAL_SETTINGS_OF_BLOCKS,
     /** After an error, a transaction takes nothing but a rollback. */
     FAILED_TRANSACTIONS,
     /** Unquoted aliases and names of new SQL objects are in lower case, and other results have PostgreSQL's labels. */
@@ -55,6 +59,14 @@ public enum Meaning {
     NESTED_COMMENTS(2, 1),
     /** A column of a SQL table that one statement drops and adds is a new column. */
     READDED_COLUMNS_ARE_NEW(2, 2),
+    /** SET TIME ZONE counts '+02:00' westwards and takes CET for a region.  */
+    POSTGRESQL_ZONES(Meaning.NEVER, 2),
+    /** A definition records SERIAL, OID, the directions of an index and other words without an effect, and the catalog reports them. */
+    DECLARATIONS_AS_WRITTEN(2, 2),
+    /** A write that reads a likely typo within a map is refused, as for an attribute. */
+    CHECKED_MEMBER_NAMES(2, 2),
+    /** A rollback undoes SET. */
+    TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */
     COPIES_WITHOUT_KEYS(Meaning.NEVER, 2);
 

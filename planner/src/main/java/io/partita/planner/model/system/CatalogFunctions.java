@@ -90,10 +90,17 @@ final class CatalogFunctions {
                         call -> call.relation(PgRelation.OfView.class)
                                 .map(found -> " " + found.view().writtenQuery() + ";")),
                 of("PG_GET_SERIAL_SEQUENCE(table STRING, column STRING) STRING", CatalogFunctions::serialSequence),
-                of(
-                        "OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING",
-                        call -> call.has(1) && !call.text(1).equals("pg_class") ? null : comment(call, 0)),
-                // Only tables and their columns have comments.
+                of("OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING", call -> switch (call.has(1)
+                        ? call.text(1)
+                        : "pg_class") {
+                    case "pg_class" -> comment(call, 0);
+                    case "pg_constraint" ->
+                        Optional.ofNullable(call.objects().constraints().get(call.number(0)))
+                                .map(PgConstraint::comment)
+                                .orElse(null);
+                    default -> null;
+                }),
+                // Only tables and their parts have comments.
                 of("SHOBJ_DESCRIPTION(object NUMBER, catalog STRING) STRING", call -> null),
                 of("COL_DESCRIPTION(table NUMBER, column NUMBER) STRING", call -> comment(call, (int) call.number(1))));
     }

@@ -25,10 +25,20 @@ public final class CatalogView implements PgRelation {
     public static final String PREFIX = "pg_";
 
     static final long PG_CLASS = 1259;
+    static final long PG_CONSTRAINT = 2606;
 
     /** Clients have these numbers in their code. */
-    private static final Map<String, Long> KNOWN_OIDS =
-            Map.of("pg_type", 1247L, "pg_proc", 1255L, "pg_class", PG_CLASS, "pg_namespace", 2615L);
+    private static final Map<String, Long> KNOWN_OIDS = Map.of(
+            "pg_type",
+            1247L,
+            "pg_proc",
+            1255L,
+            "pg_class",
+            PG_CLASS,
+            "pg_namespace",
+            2615L,
+            "pg_constraint",
+            PG_CONSTRAINT);
 
     private static final long FIRST_OID = 12_000;
 

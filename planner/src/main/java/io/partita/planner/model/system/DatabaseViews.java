@@ -1,9 +1,11 @@
 package io.partita.planner.model.system;
 
 import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.type.SqlType;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The views of {@code pg_catalog} that describe the database and the session. The only role is the user of the session. */
@@ -55,10 +57,14 @@ final class DatabaseViews {
                     .text("name", zone -> zone),
             CatalogView.of(
                             "pg_settings",
-                            objects -> PostgresqlSettings.of(objects.arguments().execution()).stream())
-                    .text("name", PostgresqlSettings.Setting::name)
-                    .text("setting", PostgresqlSettings.Setting::value)
-                    .text("short_desc", PostgresqlSettings.Setting::description));
+                            objects -> Setting.listed()
+                                    .filter(Setting::isInShowAll)
+                                    .map(each -> Map.entry(
+                                            each,
+                                            each.valueIn(objects.arguments().execution()))))
+                    .text("name", row -> row.getKey().name())
+                    .text("setting", Map.Entry::getValue)
+                    .text("short_desc", row -> row.getKey().description()));
 
     private DatabaseViews() {}
 }

@@ -1,7 +1,6 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Domain;
@@ -102,10 +101,8 @@ final class InformationSchema {
     }
 
     private static @Nullable String byDefault(SchemaObjects objects, PgAttribute row) {
-        if (!(row.column().byDefault() instanceof ColumnDefault.Value value)) {
-            return null;
-        }
-        return objects.isOfPostgresql() ? PgText.expression(value.expression(), false) : value.expression();
+        String expression = row.column().generated() == null ? row.expression() : null;
+        return expression != null && objects.isOfPostgresql() ? PgText.expression(expression, false) : expression;
     }
 
     private static String dataType(SchemaObjects objects, PgAttribute row) {
@@ -120,7 +117,7 @@ final class InformationSchema {
 
     /** The type of a column, or the base of its domain. */
     private static PgType underlying(SchemaObjects objects, PgAttribute row) {
-        return row.column().enumType() == null ? PgType.of(row.column()) : row.type(objects);
+        return row.column().userType() instanceof Domain ? PgType.of(row.column()) : row.type(objects);
     }
 
     private static @Nullable Integer precision(SchemaObjects objects, PgAttribute row) {
@@ -145,6 +142,12 @@ final class InformationSchema {
 
     /** A number in the parentheses of the declaration, if the column has that type. */
     private static @Nullable Integer size(PgAttribute row, SqlType type, int place) {
+        DeclaredType alias = row.alias();
+        if (alias != null) {
+            return type == SqlType.STRING && alias.name().endsWith("BIT")
+                    ? alias.arguments().stream().findFirst().orElse(null)
+                    : null;
+        }
         List<Integer> sizes = DeclaredType.of(row.column().declaredType()).arguments();
         return row.column().type() == type && place < sizes.size() ? sizes.get(place) : null;
     }

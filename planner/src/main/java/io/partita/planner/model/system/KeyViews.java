@@ -35,8 +35,9 @@ final class KeyViews {
                     .as(CatalogForm.VECTOR, "indkey", PgIndex::numbers)
                     .as(
                             CatalogForm.VECTOR,
-                            "indcollation indclass indoption",
+                            "indcollation indclass",
                             index -> Collections.nCopies(index.parts().size(), 0))
+                    .as(CatalogForm.VECTOR, "indoption", PgIndex::options)
                     .text("indexprs", PgIndex::expressions)
                     .text("indpred", PgIndex::condition),
             CatalogView.of("pg_indexes", objects -> objects.all(PgIndex.class))

@@ -2,6 +2,7 @@ package io.partita.planner.model.system;
 
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
 import java.util.ArrayList;
@@ -144,5 +145,10 @@ record PgConstraint(
 
     private static String action(String event, ConstraintClause.Action action) {
         return action == ConstraintClause.Action.NO_ACTION ? "" : " ON " + event + " " + action.words();
+    }
+
+    @Nullable
+    String comment() {
+        return owner == null ? null : owner.notes().comments().get(TableKeys.indexName(name));
     }
 }

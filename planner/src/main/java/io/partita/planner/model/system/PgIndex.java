@@ -13,7 +13,8 @@ import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,8 @@ record PgIndex(
         boolean isPrimary,
         TableConstraint.@Nullable Unique unique)
         implements PgRelation {
+    private static final List<String> ORDERS = List.of("", "DESC NULLS LAST", "NULLS FIRST", "DESC");
+
     static List<PgIndex> of(PgTable owner, Oids oids) {
         SqlTable table = owner.table();
         TableDefinition definition = table.definition();
@@ -72,6 +75,19 @@ record PgIndex(
                         && TableKeys.uniqueOf(index, table.rules().constraints())
                                 .isEmpty())
                 .forEach(index -> indexes.add(of(oids.next(table.name(), index.name()), index, owner)));
+        new TreeMap<>(table.rules().declarations().idleIndexes()).forEach((name, columns) -> {
+            if (owner.notes().methods().containsKey(TableKeys.indexName(name))) {
+                indexes.add(new PgIndex(
+                        oids.next(table.name(), name),
+                        name,
+                        owner,
+                        columns.stream().map(RuleText::ofName).toList(),
+                        null,
+                        false,
+                        false,
+                        null));
+            }
+        });
         return indexes;
     }
 
@@ -110,7 +126,18 @@ record PgIndex(
         return unique != null && unique.nullsAreEqual();
     }
 
+    /** The bits of {@code indoption} for each part: 1 for DESC, and 2 for NULLS FIRST. */
+    List<Integer> options() {
+        return IntStream.range(0, parts.size())
+                .mapToObj(place -> ORDERS.indexOf(owner.notes().order(TableKeys.indexName(name), place)))
+                .toList();
+    }
+
     RelationViews.AccessMethod method() {
+        String declared = owner.notes().methods().get(TableKeys.indexName(name));
+        if (declared != null) {
+            return RelationViews.AccessMethod.valueOf(declared);
+        }
         return isOrdered ? RelationViews.AccessMethod.BTREE : RelationViews.AccessMethod.HASH;
     }
 
@@ -129,7 +156,12 @@ record PgIndex(
     }
 
     String partList() {
-        return parts.stream().map(part -> PgText.expression(part, false)).collect(Collectors.joining(", ", "(", ")"));
+        return owner.notes()
+                .partList(
+                        TableKeys.indexName(name),
+                        parts.stream()
+                                .map(part -> PgText.expression(part, false))
+                                .toList());
     }
 
     String definition(boolean isPretty) {

@@ -3,6 +3,7 @@ package io.partita.planner.model.system;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.TableConstraint;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,7 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
     boolean hasIndex() {
         return !table.primaryKey().isEmpty()
                 || !table.definition().indexes().isEmpty()
+                || !notes().methods().isEmpty()
                 || !table.rules().all(TableConstraint.Unique.class).isEmpty();
     }
 
@@ -72,5 +74,9 @@ record PgTable(long oid, SqlTable table) implements PgRelation {
                     .orElse(null);
         }
         return column.byDefault() instanceof ColumnDefault.Identity identity ? identity.sequence() : null;
+    }
+
+    CatalogNotes notes() {
+        return table.rules().declarations().notes();
     }
 }

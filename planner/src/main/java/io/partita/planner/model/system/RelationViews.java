@@ -1,7 +1,6 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
@@ -25,7 +24,10 @@ final class RelationViews {
     enum AccessMethod {
         HEAP(2),
         BTREE(403),
-        HASH(405);
+        HASH(405),
+        GIST(783),
+        GIN(2742),
+        SPGIST(4000);
 
         private final long oid;
 
@@ -40,7 +42,7 @@ final class RelationViews {
 
     private record TypedAttribute(PgAttribute attribute, Column column, PgType type) {}
 
-    private record Remark(PgTable table, int column, String text) {}
+    private record Remark(long oid, long catalog, int column, String text) {}
 
     private record OwnedSequence(long oid, PgTable table, Column column) {}
 
@@ -108,8 +110,8 @@ final class RelationViews {
                     .integer("adnum", PgAttribute::number)
                     .text("adbin", PgAttribute::expression),
             CatalogView.of("pg_description", RelationViews::remarks)
-                    .bigint("objoid", remark -> remark.table().oid())
-                    .bigint("classoid", remark -> CatalogView.PG_CLASS)
+                    .bigint("objoid", Remark::oid)
+                    .bigint("classoid", Remark::catalog)
                     .integer("objsubid", Remark::column)
                     .text("description", Remark::text),
             CatalogView.of("pg_am", objects -> Stream.of(AccessMethod.values()))
@@ -133,7 +135,13 @@ final class RelationViews {
                     .integer(
                             "refobjsubid",
                             row -> row.table().number(row.column().name()))
-                    .text("deptype", row -> row.column().byDefault() instanceof ColumnDefault.Identity ? "i" : "a"),
+                    .text(
+                            "deptype",
+                            row -> new PgAttribute(row.table(), 0, row.column())
+                                            .identity()
+                                            .isEmpty()
+                                    ? "a"
+                                    : "i"),
             CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
                     .text("schemaname", table -> PostgresqlSettings.SCHEMA)
                     .text("tablename", PgTable::name)
@@ -181,9 +189,20 @@ final class RelationViews {
     }
 
     private static Stream<Remark> remarks(SchemaObjects objects) {
-        return objects.all(PgTable.class)
+        Stream<Remark> ofTables = objects.all(PgTable.class)
                 .flatMap(table -> table.comments().entrySet().stream()
-                        .map(comment -> new Remark(table, comment.getKey(), comment.getValue())));
+                        .map(comment ->
+                                new Remark(table.oid(), CatalogView.PG_CLASS, comment.getKey(), comment.getValue())));
+        if (objects.all(PgTable.class)
+                .allMatch(table -> table.notes().comments().isEmpty())) {
+            return ofTables;
+        }
+        return Stream.concat(
+                ofTables,
+                objects.constraints().values().stream()
+                        .filter(constraint -> constraint.comment() != null)
+                        .map(constraint ->
+                                new Remark(constraint.oid(), CatalogView.PG_CONSTRAINT, 0, constraint.comment())));
     }
 
     private static Stream<OwnedSequence> ownedSequences(SchemaObjects objects) {

@@ -31,7 +31,17 @@ public enum PostgresqlType {
     OID("oid", 26, 1028, 4, 'N'),
     INT2VECTOR("int2vector", 22, 1006, -1, 'A'),
     NAME("name", 19, 1003, 64, 'S'),
-    CHAR("\"char\"", 18, 1002, 1, 'Z');
+    CHAR("\"char\"", 18, 1002, 1, 'Z'),
+    // These only name the columns that were declared so. Their values have another type.
+    INET("inet", 869, 1041, -1, 'I'),
+    CIDR("cidr", 650, 651, -1, 'I'),
+    MACADDR("macaddr", 829, 1040, 6, 'U'),
+    XML("xml", 142, 143, -1, 'U'),
+    MONEY("money", 790, 791, 8, 'N'),
+    TIMETZ("time with time zone", 1266, 1270, 12, 'D'),
+    BIT("bit", 1560, 1561, -1, 'V'),
+    VARBIT("bit varying", 1562, 1563, -1, 'V'),
+    CITEXT("citext", 9000, 9001, -1, 'S');
 
     private static final String ARRAY = "[]";
 
@@ -61,6 +71,11 @@ public enum PostgresqlType {
         return oid;
     }
 
+    /** Whether results and parameters can have it. */
+    public boolean hasValues() {
+        return compareTo(INET) < 0;
+    }
+
     public int arrayOid() {
         return arrayOid;
     }
@@ -83,7 +98,7 @@ public enum PostgresqlType {
         return switch (this) {
             case VARCHAR, BPCHAR -> sizes.get(0) + Integer.BYTES;
             case NUMERIC -> (sizes.get(0) << Short.SIZE) + (sizes.size() > 1 ? sizes.get(1) : 0) + Integer.BYTES;
-            case TIME, TIMESTAMP, TIMESTAMPTZ -> sizes.get(0);
+            case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ, BIT, VARBIT -> sizes.get(0);
             default -> -1;
         };
     }
@@ -97,7 +112,8 @@ public enum PostgresqlType {
         return switch (this) {
             case VARCHAR, BPCHAR -> standardName + "(" + size + ")";
             case NUMERIC -> standardName + "(" + (size >> Short.SIZE) + "," + (short) size + ")";
-            case TIME, TIMESTAMP, TIMESTAMPTZ -> standardName.replaceFirst(" ", "(" + modifier + ") ");
+            case BIT, VARBIT -> standardName + "(" + modifier + ")";
+            case TIME, TIMETZ, TIMESTAMP, TIMESTAMPTZ -> standardName.replaceFirst(" ", "(" + modifier + ") ");
             default -> standardName;
         };
     }

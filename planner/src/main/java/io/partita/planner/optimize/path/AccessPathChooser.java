@@ -174,7 +174,14 @@ public final class AccessPathChooser {
         if (contradiction.isPresent()) {
             return nothing(contradiction.get());
         }
-        return choice(chosen, byKey.isPresent() ? keyed : List.of(chosen));
+        AccessChoice choice = choice(chosen, byKey.isPresent() ? keyed : List.of(chosen));
+        return choice.path() instanceof AccessPath.IndexQuery query
+                        && request.rules().consistentUnits()
+                ? UniquePaths.ofOneValue(request, known)
+                        .map(weighing::unique)
+                        .map(lookup -> choice.withPath(query.after(choice(lookup, List.of(lookup)))))
+                        .orElse(choice)
+                : choice;
     }
 
     /** The paths by the key of a target. A range is among them if it does more than the queries. */
@@ -194,7 +201,19 @@ public final class AccessPathChooser {
     }
 
     private List<Scalar> conjunctsFor(AccessTarget target) {
-        return ComputedTimes.with(request.conjuncts(), target, request.rules().isInUtc(), known);
+        List<Scalar> usable = request.rules().distrustsTimes()
+                ? request.conjuncts().stream()
+                        .filter(conjunct -> AttributePaths.of(List.of(conjunct)).attributes().stream()
+                                .noneMatch(name -> isDistrusted(target, name)))
+                        .toList()
+                : request.conjuncts();
+        return ComputedTimes.with(usable, target, request.rules().isInUtc(), known);
+    }
+
+    private boolean isDistrusted(AccessTarget target, String attribute) {
+        return request.rules().distrustsTimes()
+                && target.key().contains(attribute)
+                && request.table().isTimestamp(attribute);
     }
 
     /** An index that is read by its name has no entries with NULL, and PartiQL reads as DynamoDB does. */
@@ -202,9 +221,16 @@ public final class AccessPathChooser {
         boolean addsNulls = target.named()
                 && !Collections.disjoint(
                         target.sparseBeyond(request.conjuncts()), target.key().nullable());
-        return request.rules().namedOnly() || addsNulls
+        return request.rules().namedOnly()
+                        || addsNulls
+                        || target.key().attributes().stream()
+                                .anyMatch(attribute -> isDistrusted(target, attribute.name()))
                 ? Optional.empty()
-                : OrderedKey.of(target, request.rules().isInUtc()).flatMap(key -> weighing.range(key, known));
+                : OrderedKey.of(target, request.rules().isInUtc())
+                        .flatMap(key -> weighing.range(key, known))
+                        .filter(path -> !(request.rules().withoutRanges().contains(target.name())
+                                && path.path() instanceof AccessPath.KeyRange range
+                                && range.range().equal().isEmpty()));
     }
 
     /** Whether a query or scan finds every item that qualifies. These pass over the entries with NULL. */

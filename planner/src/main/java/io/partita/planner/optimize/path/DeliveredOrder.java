@@ -61,6 +61,12 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
                 : PackedTerms.of(target.table(), target.key()).get(sorts.get(0).name());
         int sorted =
                 packed == null ? followed(terms, sorts, target, several) : followed(terms, packed, target, request);
+        if (packed == null && request.rules().distrustsTimes()) {
+            sorted = (int) terms.stream()
+                    .limit(sorted)
+                    .takeWhile(term -> !request.table().isTimestamp(term.attribute()))
+                    .count();
+        }
         if (sorted < terms.size() || (packed != null && several)) {
             sorted = (int) terms.stream()
                     .limit(sorted)
@@ -78,8 +84,10 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
 
     /** Whether a key sorts a term by its value. Local times lie apart from instants outside UTC, and document tables have further spellings. */
     private static boolean sortsByValue(OrderTerm term, AccessRequest request) {
-        return !request.table().mayMixTimestamps(term.attribute())
-                || (request.rules().isInUtc() && request.table().isSqlTable());
+        return request.table().hasOwnTimes()
+                ? !request.table().mayMixTimestamps(term.attribute())
+                        || request.rules().isInUtc()
+                : !request.table().isTimestamp(term.attribute());
     }
 
     /** Whether a limit ends the read early. */

@@ -3,19 +3,40 @@ package io.partita.planner.optimize.path;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.KeyMatch;
 import io.partita.planner.model.path.KeyMatcher;
 import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
-/** Finds the unique constraints without an index for whose columns a request gives values. */
+/** Finds the unique constraints for whose columns a request gives values. */
 final class UniquePaths {
     private UniquePaths() {}
 
     static List<AccessPath.UniqueLookup> of(AccessRequest request, KnownValues known) {
+        return of(request, known, request.table().unindexedUniques());
+    }
+
+    /** The lookup of one value by any constraint that has guards. */
+    static Optional<AccessPath.UniqueLookup> ofOneValue(AccessRequest request, KnownValues known) {
+        TableRules rules = request.table().rules();
+        List<TableConstraint.Unique> guarded = rules.all(TableConstraint.Unique.class).stream()
+                .filter(unique -> rules.guards() != null
+                        && unique.id() != TableConstraint.NO_GUARDS
+                        && unique.condition() == null)
+                .toList();
+        return of(request, known, guarded).stream()
+                .filter(lookup -> lookup.values().stream().allMatch(KeyMatch::isOne))
+                .findFirst();
+    }
+
+    private static List<AccessPath.UniqueLookup> of(
+            AccessRequest request, KnownValues known, List<TableConstraint.Unique> uniques) {
         List<AccessPath.UniqueLookup> lookups = new ArrayList<>();
         if (request.index() != null
                 || request.rules().onlyIndex() != null
@@ -24,7 +45,7 @@ final class UniquePaths {
         }
         SqlTable table = request.table();
         PackedTerms terms = new PackedTerms(request.conjuncts(), known);
-        for (TableConstraint.Unique unique : table.unindexedUniques()) {
+        for (TableConstraint.Unique unique : uniques) {
             KeyParts key = table.rowRules().uniques().get(unique.name());
             List<List<Scalar>> values = key.parts().stream()
                     .map(part -> terms.equalValues(part, key.nullsAreEqual()))

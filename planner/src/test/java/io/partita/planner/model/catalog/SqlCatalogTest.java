@@ -82,15 +82,11 @@ class SqlCatalogTest {
 
     /** Somebody else has changed the definition, in another process. */
     @Test
-    void noticesAfterAWhileThatADefinitionHasChanged() {
+    void noticesAtOnceThatADefinitionHasChanged() {
         bench.catalog().table("items");
         long before = bench.catalog().version();
         bench.store().updateTable(new TableUpdate.DropIndex("items", "keys_g"));
 
-        assertThat(bench.catalog().version()).isEqualTo(before);
-        assertThat(bench.catalog().table("items").description().definition().index("keys_g"))
-                .isPresent();
-        bench.advance(REFRESH);
         assertThat(bench.catalog().version()).isGreaterThan(before);
         assertThat(bench.catalog().table("items").description().definition().index("keys_g"))
                 .isEmpty();

@@ -8,13 +8,13 @@ final class DialogDrawing {
     private int top = 50;
 
     DialogDrawing(String title) {
-        box(1, 1, 678, 34, "#e4e9f0");
+        box(1, 1, 758, 34, "#e4e9f0");
         text(16, 23, title);
     }
 
     DialogDrawing field(String label, String value) {
         text(16, top + 18, label);
-        box(230, top, 434, 26, "#ffffff");
+        box(230, top, 514, 26, "#ffffff");
         text(238, top + 18, value);
         top += LINE;
         return this;
@@ -23,11 +23,11 @@ final class DialogDrawing {
     /** Ends the drawing with the button to click. */
     String button(String label) {
         text(16, top + 24, "A drawing, not a screenshot");
-        box(524, top + 6, 140, 26, "#cfe3ff");
-        text(536, top + 24, label);
+        box(604, top + 6, 140, 26, "#cfe3ff");
+        text(616, top + 24, label);
         return """
-    <svg xmlns="http://www.w3.org/2000/svg" width="680" height="%s" font-family="sans-serif" font-size="13">
-    <rect x="1" y="1" width="678" height="%s" fill="#f6f8fa" stroke="#8c959f"/>
+    <svg xmlns="http://www.w3.org/2000/svg" width="760" height="%s" font-family="sans-serif" font-size="13">
+    <rect x="1" y="1" width="758" height="%s" fill="#f6f8fa" stroke="#8c959f"/>
     %s</svg>
     """.formatted(top + 46, top + 44, shapes);
     }

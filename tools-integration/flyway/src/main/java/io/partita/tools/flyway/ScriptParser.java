@@ -23,8 +23,10 @@ final class ScriptParser extends Parser {
     private static final int LONGEST_QUOTE = 256;
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$([\\p{L}_][\\p{L}\\p{Nd}_]*+)?\\$");
 
-    private static final Pattern COPY =
-            Pattern.compile("(?is)(?:\\s++|--[^\\n]*+|/\\*.*?\\*/)*+(COPY\\s.*\\bFROM\\s+STDIN\\b.*)");
+    private static final Pattern COPY = Pattern.compile("(?is)COPY\\s.*\\bFROM\\s+STDIN\\b.*");
+
+    private static final Pattern BLANKS_AND_LINE_COMMENTS = Pattern.compile("(?:\\s++|--[^\\n]*+)*+");
+    private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
 
     ScriptParser(Configuration configuration, ParsingContext context) {
         super(configuration, context, LOOKAHEAD);
@@ -70,7 +72,8 @@ final class ScriptParser extends Parser {
             List<Token> tokens,
             boolean isBatchable)
             throws IOException {
-        Matcher copy = COPY.matcher(sql);
+
+        Matcher copy = COPY.matcher(withoutLeadingComments(sql));
         boolean isCopy = copy.matches();
         return super.createStatement(
                 reader,
@@ -84,7 +87,7 @@ final class ScriptParser extends Parser {
                 type,
                 isTransactional,
                 delimiter,
-                isCopy ? copy.group(1) + ";\n" + rows(reader, codeLine) : sql,
+                isCopy ? copy.group() + ";\n" + rows(reader, codeLine) : sql,
                 tokens,
                 isBatchable && !isCopy);
     }
@@ -100,5 +103,21 @@ final class ScriptParser extends Parser {
             }
         }
         throw new FlywayException("the rows of the COPY in line " + line + " have no end; add a line \\. after them");
+    }
+
+    /** Block comments nest, as they do for Flyway. */
+    private static String withoutLeadingComments(String sql) {
+        Matcher blanks = BLANKS_AND_LINE_COMMENTS.matcher(sql);
+        Matcher mark = COMMENT_MARK.matcher(sql);
+        int at = 0;
+        for (int depth = 0; ; at = mark.end()) {
+            if (depth == 0 && blanks.find(at)) {
+                at = blanks.end();
+            }
+            if ((depth == 0 && !sql.startsWith("/*", at)) || !mark.find(at)) {
+                return sql.substring(at);
+            }
+            depth += mark.group().equals("/*") ? 1 : -1;
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.partita.shell.json;
 
 import io.partita.shell.print.JsonText;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,20 @@ public final class ItemText {
 
     /** Plain JSON, with the types beside the attributes where plain JSON has none for them. */
     public static String plain(Map<?, ?> item) {
+        return plain(item, List.of());
+    }
+
+    /** Plain JSON that also tells an import to leave the values of some attributes as they are. */
+    public static String plain(Map<?, ?> item, List<String> stored) {
         if (item.containsKey(TypeHints.NAME)) {
             return DynamoText.of(item);
         }
-        Object hints = TypeHints.of(item);
-        if (hints == null) {
+        Map<Object, @Nullable Object> hints = new LinkedHashMap<>();
+        stored.forEach(name -> hints.put(name, TypeHints.STORED));
+        if (TypeHints.of(item) instanceof Map<?, ?> types) {
+            hints.putAll(types);
+        }
+        if (hints.isEmpty()) {
             return JsonText.of(item);
         }
         Map<Object, @Nullable Object> hinted = new LinkedHashMap<>(item);

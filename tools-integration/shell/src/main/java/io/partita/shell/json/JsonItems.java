@@ -70,4 +70,12 @@ public final class JsonItems {
             throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
         }
     }
+
+    /** Whether an object says exactly how its values are stored. */
+    public static boolean isAsStored(@Nullable Object object) {
+        return object instanceof Map<?, ?> map
+                && (DynamoValues.areTyped(unwrapped(map))
+                        || (map.get(TypeHints.NAME) instanceof Map<?, ?> hints
+                                && hints.containsValue(TypeHints.STORED)));
+    }
 }

@@ -14,7 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeHints {
     static final String NAME = "$types";
-    private static final Set<String> TYPES = Set.of("B", "SS", "NS", "BS");
+
+    /** Marks a value that an import must not convert to the type of its column. */
+    static final String STORED = "stored";
+
+    private static final Set<String> TYPES = Set.of("B", "SS", "NS", "BS", STORED);
 
     private TypeHints() {}
 
@@ -55,8 +59,8 @@ final class TypeHints {
      * @throws IllegalArgumentException if the value cannot be of the type
      */
     static @Nullable Object apply(Object hint, @Nullable Object value) {
-        if (value == null) {
-            return null;
+        if (value == null || hint.equals(STORED)) {
+            return value;
         } else if (hint instanceof Map<?, ?> hints) {
             return applyAll(hints, value);
         } else if (hint.equals("B")) {

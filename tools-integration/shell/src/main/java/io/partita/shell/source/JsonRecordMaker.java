@@ -47,7 +47,7 @@ final class JsonRecordMaker {
             }
             types.forEach((name, type) ->
                     attributes.computeIfPresent(name, (sameName, value) -> declared(sameName, type, value)));
-            return new SourceRecord.Item(line, attributes);
+            return new SourceRecord.Item(line, attributes, JsonItems.isAsStored(object));
         } catch (IllegalArgumentException e) {
             return new SourceRecord.Malformed(line, String.valueOf(e.getMessage()));
         }

@@ -14,8 +14,13 @@ public sealed interface SourceRecord {
      *
      * @param attributes String, BigDecimal, Boolean, byte[], Map, List, or null for NULL; an attribute that the
      *     record does not have is not there
+     * @param isAsStored whether a document table is to take the values without converting them
      */
-    record Item(long line, Map<String, @Nullable Object> attributes) implements SourceRecord {}
+    record Item(long line, Map<String, @Nullable Object> attributes, boolean isAsStored) implements SourceRecord {
+        public Item(long line, Map<String, @Nullable Object> attributes) {
+            this(line, attributes, false);
+        }
+    }
 
     /** A record that could not. */
     record Malformed(long line, String reason) implements SourceRecord {}

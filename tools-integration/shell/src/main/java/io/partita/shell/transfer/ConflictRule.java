@@ -10,12 +10,13 @@ public enum ConflictRule {
     REPLACE;
 
     /** The statement that writes one item, its only parameter. */
-    String statement(String table) {
+    String statement(String table, boolean keepsValues) {
+        String into = keepsValues ? " /*+ STORED(values) */ INTO " : " INTO ";
         String name = SqlName.quoted(table);
         return switch (this) {
-            case FAIL -> "INSERT INTO " + name + " VALUE ?";
-            case SKIP -> "INSERT INTO " + name + " VALUE ? ON CONFLICT DO NOTHING";
-            case REPLACE -> "UPSERT INTO " + name + " VALUE ?";
+            case FAIL -> "INSERT" + into + name + " VALUE ?";
+            case SKIP -> "INSERT" + into + name + " VALUE ? ON CONFLICT DO NOTHING";
+            case REPLACE -> "UPSERT" + into + name + " VALUE ?";
         };
     }
 }

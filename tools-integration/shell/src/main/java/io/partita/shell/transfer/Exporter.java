@@ -53,13 +53,16 @@ public final class Exporter {
      * @return how many there were
      */
     public long query(String sql, FileForm form) throws SQLException, IOException {
+        ItemQuery items =
+                form == FileForm.CSV ? null : ItemQuery.of(sql, connection).orElse(null);
+        ConvertedValues converted = items == null ? null : new ConvertedValues(connection, items.table());
         try (Statement statement = connection.createStatement();
                 StatementWarnings warnings = new StatementWarnings(statement, progress::note)) {
-            ResultSet result = warnings.watch(statement.executeQuery(sql));
+            ResultSet result = warnings.watch(statement.executeQuery(items == null ? sql : items.sql()));
             if (form == FileForm.CSV) {
                 writeRecords(result);
             } else {
-                writeItems(result, form);
+                writeItems(result, form, converted);
             }
         }
         finish();
@@ -80,11 +83,16 @@ public final class Exporter {
         }
     }
 
-    private void writeItems(ResultSet result, FileForm form) throws SQLException, IOException {
+    private void writeItems(ResultSet result, FileForm form, @Nullable ConvertedValues ofWholeItems)
+            throws SQLException, IOException {
         PartitaResultSet stored = result.unwrap(PartitaResultSet.class);
         CellReader reader = new CellReader(result);
         List<String> labels = reader.labels();
         while (result.next()) {
+            if (ofWholeItems != null && stored.getStored(1) instanceof Map<?, ?> whole) {
+                write(whole, form, ofWholeItems.in(whole));
+                continue;
+            }
             Map<String, @Nullable Object> item = new LinkedHashMap<>();
             for (int i = 0; i < labels.size(); i++) {
                 Object value = stored.getStored(i + 1);
@@ -94,12 +102,12 @@ public final class Exporter {
                     item.put(labels.get(i), isJsonNull ? null : value);
                 }
             }
-            write(item, form);
+            write(item, form, List.of());
         }
     }
 
-    private void write(Map<?, ?> item, FileForm form) throws IOException {
-        output.append(form == FileForm.DYNAMODB_JSON ? ItemText.dynamo(item) : ItemText.plain(item))
+    private void write(Map<?, ?> item, FileForm form, List<String> stored) throws IOException {
+        output.append(form == FileForm.DYNAMODB_JSON ? ItemText.dynamo(item) : ItemText.plain(item, stored))
                 .append('\n');
         wroteRow();
     }
@@ -120,7 +128,8 @@ public final class Exporter {
         JsonColumns json =
                 form == FileForm.DYNAMODB_JSON ? new JsonColumns(Set.of()) : JsonColumns.of(connection, table);
         if (form != FileForm.CSV) {
-            forEachItem(sql, item -> write(json.withNulls(item), form));
+            ConvertedValues converted = new ConvertedValues(connection, table);
+            forEachItem(sql, item -> write(json.withNulls(item), form, converted.in(item)));
         } else {
             List<String> columns = attributes(table, sql);
             printer.columns(columns);

@@ -28,8 +28,8 @@ final class ImportLane implements AutoCloseable {
     ImportLane(Connection connection, ImportOptions options, JsonColumns json, ImportTally tally, Executor executor) {
         this.connection = connection;
         this.batchItems = options.batchItems();
-        String statement = options.conflict().statement(options.table());
-        this.worker = new FutureTask<>(new ImportWorker(connection, statement, json, batches, tally), null);
+
+        this.worker = new FutureTask<>(new ImportWorker(connection, options, json, batches, tally), null);
         executor.execute(worker);
     }
 

@@ -67,8 +67,7 @@ public record TableKey(
                 if (rows.getString("COLUMN_DEF") != null || "YES".equals(rows.getString("IS_AUTOINCREMENT"))) {
                     required.remove(rows.getString("COLUMN_NAME"));
                 }
-                String remarks = rows.getString("REMARKS");
-                if (remarks == null || !remarks.startsWith(SAMPLED)) {
+                if (isDeclared(rows)) {
                     types.put(
                             rows.getString("COLUMN_NAME"),
                             type(rows.getInt("DATA_TYPE"), String.valueOf(rows.getString("TYPE_NAME"))));
@@ -93,5 +92,11 @@ public record TableKey(
                     default -> ColumnType.TEXT;
                 };
         };
+    }
+
+    /** Whether a row of the metadata describes a column that was declared, and not only sampled. */
+    static boolean isDeclared(ResultSet column) throws SQLException {
+        String remarks = column.getString("REMARKS");
+        return remarks == null || !remarks.startsWith(SAMPLED);
     }
 }

@@ -17,4 +17,9 @@ public record Cluster(String zone, boolean discovers, Duration silence) {
             throw new IllegalArgumentException("a process is silent after some time, not " + silence);
         }
     }
+
+    /** How long the only node may be silent. No other one can answer, so the default outlasts a pause of the process. */
+    public static Duration silenceOfOnlyNode(Duration silence) {
+        return silence.equals(DEFAULT.silence) ? Duration.ofSeconds(20) : silence;
+    }
 }

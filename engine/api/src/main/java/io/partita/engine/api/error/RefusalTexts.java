@@ -25,6 +25,10 @@ public final class RefusalTexts {
     public static final String NO_REGIONS =
             "An embedded database has no regions; start a server or a cluster with --region and --peer-region";
 
+    /** A user has written a sequence or lock of a table that she may not change. */
+    public static final String ITEM_OF_OTHER_TABLE =
+            "The sequence or lock belongs to a table that the user may not write";
+
     private RefusalTexts() {}
 
     public static String keyUpdated(String attribute) {

@@ -10,6 +10,7 @@ import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.HotKey;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.capacity.PartitionUse;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
@@ -36,6 +37,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -191,6 +193,11 @@ public final class PrefixedStore implements ItemStore {
     }
 
     @Override
+    public CatalogWatch catalogWatch() {
+        return new PrefixedWatch(store.catalogWatch(), prefix);
+    }
+
+    @Override
     public @Nullable TableDefinition knownDefinition(String table) {
         TableDefinition known = store.knownDefinition(prefix.stored(table));
         return known == null ? null : prefix.shown(known);
@@ -219,6 +226,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public Backups backups() {
         return new PrefixedBackups(store.backups(), prefix);
+    }
+
+    @Override
+    public List<Item> visibleViews(String table) {
+        return store.visibleViews(prefix.stored(table));
     }
 
     @Override
@@ -271,6 +283,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public void deleteTable(String table) {
         store.deleteTable(prefix.stored(table));
+    }
+
+    @Override
+    public void ping() {
+        store.ping();
     }
 
     @Override

@@ -18,6 +18,9 @@ public interface SessionLink extends AutoCloseable {
     /** Lets new sessions prefer other nodes for a while. */
     void avoidNode();
 
+    /** Whether the client knows no other node. */
+    boolean isOnlyNode();
+
     /** Whether a new session would begin at the same node. It sends nothing. */
     boolean isPreferred();
 

@@ -4,6 +4,10 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.ColumnDefinition;
@@ -11,6 +15,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +93,11 @@ public enum SystemTable {
         return isUnderAnyPrefix(table, InBackups.WITH_HISTORY);
     }
 
+    /** Whether a table holds the views or types of any prefix, on which plans depend. */
+    public static boolean extendsCatalog(String table) {
+        return table.endsWith(VIEWS.tableName) || table.endsWith(TYPES.tableName);
+    }
+
     private static boolean isUnderAnyPrefix(String table, InBackups kind) {
         return Arrays.stream(values()).anyMatch(known -> known.inBackups == kind && table.endsWith(known.tableName));
     }
@@ -99,6 +109,26 @@ public enum SystemTable {
     /** The name of the partition key, which is a string. */
     public String partitionKey() {
         return partitionKey;
+    }
+
+    /** Reads all items of this table under a prefix, consistently. There are none if the table is missing. */
+    public List<Item> readAll(ItemStore store, String prefix) {
+        List<Item> items = new ArrayList<>();
+        Item start = null;
+        try {
+            do {
+                ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).startingAfter(start);
+                Page page = store.scan(new ScanRequest(prefix + tableName, null, 0, 1, options));
+                items.addAll(page.items());
+                start = page.lastKey();
+            } while (start != null);
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
+                return List.of();
+            }
+            throw failure;
+        }
+        return items;
     }
 
     /** Runs a write to this table. If the table does not exist, it is created, and the write is repeated. */
@@ -144,7 +174,7 @@ public enum SystemTable {
         }
     }
 
-    private TableDefinition definition() {
+    public TableDefinition definition() {
         KeyAttribute partition = new KeyAttribute(partitionKey, AttributeType.S);
         return switch (this) {
             case SCHEMAS ->

@@ -102,6 +102,19 @@ public final class ClusterClient {
                 });
     }
 
+    /** The id of this process's node. */
+    public String node() {
+        return node;
+    }
+
+    /** Asks another node to learn a version of the catalog. The answer is false if that node may still rely on an older one. */
+    public Pending<Boolean> announce(HostAndPort to, long catalog) {
+        // A node before release 0.5.0 reports the request as damaged, and holds no lease.
+        return ask(to, new ClusterRequest.Announcement(catalog))
+                .map(empty -> true)
+                .recover(failure -> failure.code() == ErrorCode.CORRUPTION);
+    }
+
     /** Reports the capacity that the clients of this node have used. */
     public Pending<byte[]> usedCapacity(HostAndPort to, byte[] report) {
         return ask(to, new ClusterRequest.UsedCapacity(report));

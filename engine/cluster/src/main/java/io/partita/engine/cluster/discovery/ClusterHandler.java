@@ -70,6 +70,9 @@ public final class ClusterHandler implements MessageHandler {
         } else if (request instanceof ClusterRequest.UsedCapacity used) {
             source.usedElsewhere(used.report());
             return new byte[0];
+        } else if (request instanceof ClusterRequest.Announcement announcement) {
+            source.learnCatalog(announcement.catalog());
+            return new byte[0];
         } else if (request instanceof SupportedLevel) {
             ByteWriter writer = new ByteWriter(Integer.BYTES);
             writer.writeVariable(FeatureLevel.CURRENT);

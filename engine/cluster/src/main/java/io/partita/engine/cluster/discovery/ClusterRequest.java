@@ -46,4 +46,7 @@ sealed interface ClusterRequest {
     /** Reports the capacity that the clients of the sender have used. It needs feature level 3. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record UsedCapacity(byte[] report) implements ClusterRequest {}
+
+    /** Asks a node to answer when it has this version of the catalog, or a later one. */
+    record Announcement(long catalog) implements ClusterRequest {}
 }

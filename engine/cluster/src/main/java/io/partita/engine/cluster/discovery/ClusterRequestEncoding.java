@@ -27,6 +27,7 @@ import java.util.List;
  * measured  id of the set, index of the entry
  * level     nothing
  * capacity  length and bytes of the report
+ * announce  version of the catalog
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -39,6 +40,7 @@ final class ClusterRequestEncoding {
     private static final int MEASUREMENT = FIRST_KIND + 4;
     private static final int SUPPORTED_LEVEL = FIRST_KIND + 5;
     private static final int USED_CAPACITY = FIRST_KIND + 6;
+    private static final int ANNOUNCEMENT = FIRST_KIND + 7;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -85,6 +87,9 @@ final class ClusterRequestEncoding {
         } else if (request instanceof ClusterRequest.UsedCapacity used) {
             writer.writeByte(USED_CAPACITY);
             writer.writeBytes(used.report());
+        } else if (request instanceof ClusterRequest.Announcement announcement) {
+            writer.writeByte(ANNOUNCEMENT);
+            writer.writeVariable(announcement.catalog());
         }
         return writer.toByteArray();
     }
@@ -120,6 +125,7 @@ final class ClusterRequestEncoding {
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
             case SUPPORTED_LEVEL -> new SupportedLevel();
             case USED_CAPACITY -> new ClusterRequest.UsedCapacity(reader.readBytes());
+            case ANNOUNCEMENT -> new ClusterRequest.Announcement(reader.readVariableLong());
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
     }

@@ -49,4 +49,7 @@ public interface ClusterSource {
 
     /** Takes the report of the capacity that the clients of another node have used. */
     void usedElsewhere(byte[] report);
+
+    /** Returns when this process has a version of the catalog, or a later one. */
+    void learnCatalog(long version);
 }

@@ -8,6 +8,7 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.Metadata;
 import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
+import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.cluster.replicaset.RemoteReplicaSet;
 import io.partita.engine.cluster.replicaset.Waiting;
 import io.partita.engine.consensus.ConsensusGroup;
@@ -20,6 +21,7 @@ import io.partita.engine.partitions.routing.CatalogSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ final class ClusterView implements CatalogSource, Metadata {
     private final ClusterClient client;
     private final Supplier<List<HostAndPort>> others;
     private final Waiting waiting;
+    private final CatalogLease lease;
     private final AtomicReference<ClusterKnowledge> told = new AtomicReference<>(ClusterKnowledge.NOTHING);
 
     /**
@@ -57,12 +60,14 @@ final class ClusterView implements CatalogSource, Metadata {
             RemoteReplicaSet metadata,
             ClusterClient client,
             Supplier<List<HostAndPort>> others,
-            Waiting waiting) {
+            NodeScheduler scheduler,
+            LongSupplier nanoTime) {
         this.hosted = hosted;
         this.metadata = metadata;
         this.client = client;
         this.others = others;
-        this.waiting = waiting;
+        this.waiting = scheduler;
+        this.lease = new CatalogLease(this, client, scheduler, nanoTime);
     }
 
     private @Nullable ConsensusGroup own() {
@@ -176,6 +181,16 @@ final class ClusterView implements CatalogSource, Metadata {
     }
 
     @Override
+    public void awaitPublished() {
+        lease.awaitPublished();
+    }
+
+    @Override
+    public void publish() {
+        lease.publish();
+    }
+
+    @Override
     public boolean follow(int attempts) {
         if (attempts >= MOVES) {
             return false;
@@ -216,6 +231,11 @@ final class ClusterView implements CatalogSource, Metadata {
             majorityCheck.run();
             waiting.pause(PAUSE);
         }
+    }
+
+    /** Makes one attempt to learn every change that was made before the call. */
+    void catchUpOnce() {
+        catchUpNow(() -> {});
     }
 
     private void catchUpNow(Runnable majorityCheck) {

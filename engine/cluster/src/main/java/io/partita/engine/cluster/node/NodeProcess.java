@@ -125,7 +125,7 @@ public final class NodeProcess implements AutoCloseable {
         this.sets = new ClusterReplicaSets(this::state, contacts(join), callerContext(nanoTime));
         this.others = others();
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
-        this.view = new ClusterView(hosted, metadata, client, others, scheduler);
+        this.view = new ClusterView(hosted, metadata, client, others, scheduler, nanoTime);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(view);

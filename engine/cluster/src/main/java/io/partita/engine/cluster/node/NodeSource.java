@@ -51,6 +51,13 @@ final class NodeSource implements ClusterSource {
     }
 
     @Override
+    public void learnCatalog(long version) {
+        if (view.catalog().version() < version) {
+            view.catchUpOnce();
+        }
+    }
+
+    @Override
     public void heard(String node, List<ReplicaDamage> damaged) {
         watch.heard(node, damaged);
     }

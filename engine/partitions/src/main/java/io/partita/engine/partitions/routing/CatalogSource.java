@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
@@ -21,6 +22,12 @@ public interface CatalogSource {
     default Catalog refreshed() {
         return catalog();
     }
+
+    /** Does what {@link CatalogWatch#awaitPublished} says. */
+    default void awaitPublished() {}
+
+    /** Does what {@link CatalogWatch#publish} says. */
+    default void publish() {}
 
     /**
      * Called when something was not where the catalog says, before it is looked for again: gets to know a newer catalog, and

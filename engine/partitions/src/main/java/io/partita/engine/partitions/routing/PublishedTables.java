@@ -15,6 +15,16 @@ public record PublishedTables(CatalogSource all) implements CatalogSource {
     }
 
     @Override
+    public void awaitPublished() {
+        all.awaitPublished();
+    }
+
+    @Override
+    public void publish() {
+        all.publish();
+    }
+
+    @Override
     public boolean follow(int attempts) {
         return all.follow(attempts);
     }

@@ -30,6 +30,8 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -58,6 +60,7 @@ public final class RoutedStore implements ItemStore {
     private final Streams streams;
     private final Coordinator coordinator;
     private final TableControl tables;
+    private final RoutedWatch watch;
     private final ReplicaSets sets;
 
     /**
@@ -88,6 +91,7 @@ public final class RoutedStore implements ItemStore {
         this.transactionReads = new TransactionReads(named, sets);
         this.streams = new StreamReads(named, sets);
         this.tables = tables;
+        this.watch = tables.watch();
         this.sets = sets;
     }
 
@@ -172,12 +176,14 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public WriteResponse write(WriteRequest request) {
-        return itemWrites.write(request);
+        WriteResponse response = itemWrites.write(request);
+        watch.afterWrite(request);
+        return response;
     }
 
     @Override
     public Pending<WriteResponse> begin(WriteRequest request) {
-        return itemWrites.begin(request);
+        return SystemTable.extendsCatalog(request.table()) ? Pending.refused() : itemWrites.begin(request);
     }
 
     @Override
@@ -224,7 +230,12 @@ public final class RoutedStore implements ItemStore {
 
     public TransactWriteResponse transactWrite(TransactWriteRequest request, TransactionLimit limit) {
         coordinator.checkAllowed();
-        return transactionWrites.write(request, limit);
+        TransactWriteResponse response = transactionWrites.write(request, limit);
+        // A rename of a view or type is a transaction on that table alone.
+        if (!request.writes().isEmpty()) {
+            watch.afterWrite(request.writes().get(0));
+        }
+        return response;
     }
 
     /** Whether a transaction repeats one that was committed, or may still be. This costs a command of the log. */
@@ -266,6 +277,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TableDefinition definition(String table) {
         return tables.definition(table);
+    }
+
+    @Override
+    public CatalogWatch catalogWatch() {
+        return watch;
     }
 
     @Override

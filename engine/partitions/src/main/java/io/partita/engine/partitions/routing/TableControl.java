@@ -76,6 +76,10 @@ public final class TableControl {
         this.partitionsPerTable = partitionsPerTable;
     }
 
+    RoutedWatch watch() {
+        return new RoutedWatch(catalog, changes);
+    }
+
     public TableDescription create(TableDefinition declared) {
         return create(declared, Replication.NONE);
     }

@@ -1,6 +1,7 @@
 package io.partita.engine.remote.client;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.remote.error.FailedAttempt;
 import io.partita.engine.remote.error.FailedAttempt.Ending;
 import io.partita.engine.remote.http.HttpAnswer;
@@ -28,6 +29,7 @@ final class Attempt {
     private volatile @Nullable RuntimeException reason;
     private volatile boolean sent;
     private @Nullable HttpAnswer received;
+    private long catalogVersion;
 
     /** Only for {@link #look}: how long it had waited when it was first found stopped. */
     private long stoppedAfter = -1;
@@ -85,6 +87,19 @@ final class Attempt {
     @Nullable
     HttpAnswer received() {
         return received;
+    }
+
+    /** Notes the value of {@link CatalogWatch#HEADER}, which is empty if the answer lacks it. For the calling thread. */
+    void noteCatalog(String header) {
+        try {
+            catalogVersion = header.isEmpty() ? 0 : Long.parseLong(header);
+        } catch (NumberFormatException foreign) {
+            catalogVersion = 0;
+        }
+    }
+
+    long catalogVersion() {
+        return catalogVersion;
     }
 
     /** Ends the attempt if its time is over or its caller has stopped. For one thread at a time. */

@@ -2,6 +2,7 @@ package io.partita.engine.remote.client;
 
 import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.request.Page;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.remote.http.HttpAnswer;
 import io.partita.engine.remote.http.HttpPool;
 import io.partita.engine.remote.http.RequestHead;
@@ -34,6 +35,7 @@ record DirectClient(HttpPool pool, URI address, RequestSigner signer) {
                 return bytes;
             });
             if (answer.status() == 200 && answer.mediaType().equals(CompactAnswer.MEDIA_TYPE)) {
+                attempt.noteCatalog(answer.header(CatalogWatch.HEADER));
                 return CompactAnswer.decode(verifiedBody(answer));
             }
             attempt.receive(answer);

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.client;
 
+import io.partita.engine.api.table.CatalogWatch;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -61,6 +62,7 @@ final class NodeRequest implements ExecutableHttpRequest {
             throw new IOException("the answer (HTTP status " + head.statusCode()
                     + ") is not of the DynamoDB protocol; check the address and any proxy");
         }
+        attempt.noteCatalog(head.firstMatchingHeader(CatalogWatch.HEADER).orElse(""));
         return response;
     }
 

@@ -1,6 +1,7 @@
 package io.partita.engine.remote.client;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.endpoint.Cluster;
 import io.partita.engine.api.endpoint.Patience;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -54,6 +56,7 @@ public final class Nodes implements AutoCloseable {
     private final AttemptWatch attempts;
     private final RetryBudgets budgets;
     private final LongSupplier nanoTime;
+    private final LongAccumulator catalogVersion = new LongAccumulator(Math::max, 0);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
@@ -118,6 +121,11 @@ public final class Nodes implements AutoCloseable {
         });
     }
 
+    /** The latest version of the catalog that an answer has named, or 0. */
+    public long catalogVersion() {
+        return catalogVersion.get();
+    }
+
     /** Whether the nodes are those of Partita, with no proxy before them. */
     public boolean areDirect() {
         return neighbourhood.all().stream().anyMatch(node -> node.direct() != null);
@@ -132,7 +140,10 @@ public final class Nodes implements AutoCloseable {
                                 .make(
                                         tablePrefix,
                                         Objects.requireNonNull(Attempt.current()),
-                                        new NodeChoice(node.liveness()::avoid, () -> isFirst(node))));
+                                        new NodeChoice(
+                                                node.liveness()::avoid,
+                                                () -> isFirst(node),
+                                                neighbourhood.all().size() == 1)));
     }
 
     /** If no node is wanted, one is as good as another. */
@@ -200,9 +211,10 @@ public final class Nodes implements AutoCloseable {
                         node,
                         scope.effect(),
                         Math.min(nanosLeft(), patience.request().toNanos() / shares),
-                        inGrace ? grace.toNanos() / shares : 0);
+                        inGrace ? grace.toNanos() / shares : graceOfOnlyNode());
                 try {
                     T answer = attempts.make(attempt, call);
+                    catalogVersion.accumulate(attempt.catalogVersion());
                     node.liveness().beat();
                     budgets.succeeded(scope);
                     return answer;
@@ -211,6 +223,17 @@ public final class Nodes implements AutoCloseable {
                     goOnAfter(attempt.failed(failure), node, attempt.begin());
                 }
             }
+        }
+
+        private long graceOfOnlyNode() {
+            return discovery != null
+                            && grace.isZero()
+                            && nodes.size() == 1
+                            && !nodes.get(0).liveness().isSuspect()
+                    ? Cluster.silenceOfOnlyNode(discovery.silence())
+                            .minus(discovery.silence())
+                            .toNanos()
+                    : 0;
         }
 
         private long nanosLeft() {

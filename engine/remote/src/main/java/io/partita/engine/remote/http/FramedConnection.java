@@ -106,6 +106,11 @@ public final class FramedConnection implements SessionLink {
     }
 
     @Override
+    public boolean isOnlyNode() {
+        return node.isOnly();
+    }
+
+    @Override
     public boolean isPreferred() {
         return node.isFirst().getAsBoolean();
     }

@@ -3,8 +3,11 @@ package io.partita.engine.remote.table;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.probe.EndpointProbe;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a Partita server for the rights of the caller. Other endpoints and older servers do not report them. */
@@ -13,15 +16,33 @@ final class RemoteRights {
     private RemoteRights() {}
 
     static CallerRights of(Nodes nodes, EndpointProbe probe, @Nullable String table) {
+        return ask(
+                probe,
+                () -> OwnOperations.ask(nodes, "DescribeRights", table, CallerRights::decode),
+                CallerRights.UNKNOWN);
+    }
+
+    static List<Item> views(Nodes nodes, EndpointProbe probe, String table) {
+        return ask(
+                probe,
+                () -> OwnOperations.ask(
+                        nodes,
+                        "DescribeViews",
+                        table,
+                        answer -> answer.documents("views").stream()
+                                .map(view -> Item.of(view.entries()))
+                                .toList()),
+                List.of());
+    }
+
+    private static <T> T ask(EndpointProbe probe, Supplier<T> request, T otherwise) {
         try {
-            return probe.isPartita()
-                    ? OwnOperations.ask(nodes, "DescribeRights", table, CallerRights::decode)
-                    : CallerRights.UNKNOWN;
+            return probe.isPartita() ? request.get() : otherwise;
         } catch (StoreException older) {
             if (older.code() != ErrorCode.NOT_SUPPORTED) {
                 throw older;
             }
-            return CallerRights.UNKNOWN;
+            return otherwise;
         }
     }
 }

@@ -7,6 +7,7 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.ResourcePolicy;
@@ -358,6 +359,10 @@ public final class RemoteTableControl {
         return capacity;
     }
 
+    public List<Item> visibleViews(String table) {
+        return RemoteRights.views(nodes, capabilities, table);
+    }
+
     public CallerRights rights(@Nullable String table) {
         return RemoteRights.of(nodes, capabilities, table);
     }
@@ -457,6 +462,10 @@ public final class RemoteTableControl {
                 && (wire.timeToLiveStatus() == TimeToLiveStatus.ENABLED
                         || wire.timeToLiveStatus() == TimeToLiveStatus.ENABLING);
         return isOn ? new TimeToLive(wire.attributeName(), Instant.EPOCH) : TimeToLive.NONE;
+    }
+
+    public void ping() {
+        nodes.call(CallEffect.READ, client -> client.listTables(request -> request.limit(1)));
     }
 
     public List<String> list() {

@@ -51,7 +51,9 @@ import org.jspecify.annotations.Nullable;
  * Derives the rights on a guard table from those on its table. A user who writes the table can keep its constraints, and learns from the
  * guards no more than from the rows. A policy that allows the guard table itself adds nothing to that, but one that denies it wins.
  */
-record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Resources resources) implements Permission {
+record GuardPermission(
+        Permission own, ItemStore store, GuardOwners owners, SystemItemRights systemItems, Resources resources)
+        implements Permission {
 
     private static final Set<Action> WRITES = Set.of(PUT_ITEM, UPDATE_ITEM, DELETE_ITEM);
     private static final Set<Action> ITEM_USES =
@@ -70,7 +72,7 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     public void check(Access access) {
         String guards = guardsOf(access.resource());
         if (guards == null || own.denies(access)) {
-            own.check(access);
+            systemItems.check(access, own);
             return;
         }
         List<TableDefinition> tables = owners.of(guards);
@@ -185,7 +187,7 @@ record GuardPermission(Permission own, ItemStore store, GuardOwners owners, Reso
     }
 
     /** An access as the driver makes it for constraints: it reads whole rows, and writes them in a transaction. */
-    private static Access asDriver(Action action, String table, @Nullable AttributeValue partition) {
+    static Access asDriver(Action action, String table, @Nullable AttributeValue partition) {
         boolean isPart = WRITES.contains(action) || action == CONDITION_CHECK_ITEM;
         return Access.of(action, table, key -> switch (key) {
             case LEADING_KEYS -> partition == null ? null : List.of(LeadingKey.text(partition));

@@ -44,6 +44,13 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
         return permissions.grant(new AccessFromAddress(access, peer));
     }
 
+    /** The address, without the name of the interface that stands behind some. */
+    static String addressOf(InetSocketAddress peer) {
+        String address = peer.getAddress().getHostAddress();
+        int scope = address.indexOf('%');
+        return scope < 0 ? address : address.substring(0, scope);
+    }
+
     /** An access, and from where it comes. */
     private record AccessFromAddress(Access access, InetSocketAddress peer) implements Access {
         @Override
@@ -58,14 +65,7 @@ record PolicyPermission(Permissions permissions, InetSocketAddress peer) impleme
 
         @Override
         public @Nullable List<String> values(ConditionKey key) {
-            return key == ConditionKey.SOURCE_IP ? List.of(address()) : access.values(key);
-        }
-
-        /** The address, without the name of the interface that stands behind some. */
-        private String address() {
-            String address = peer.getAddress().getHostAddress();
-            int scope = address.indexOf('%');
-            return scope < 0 ? address : address.substring(0, scope);
+            return key == ConditionKey.SOURCE_IP ? List.of(addressOf(peer)) : access.values(key);
         }
     }
 }

@@ -23,7 +23,11 @@ import io.partita.engine.server.protocol.Authentication.Caller;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Adds the policies of tables and streams to what another authentication allows. They also apply on a server without users. Safe for many threads. */
@@ -37,6 +41,7 @@ public final class ResourceAuthentication implements Authentication {
     private final ItemStore store;
     private final Resources resources;
     private final GuardOwners owners;
+    private final SystemItemRights systemItems;
     private final boolean isEngine;
     private final Permissions anonymous;
     private final Map<String, Policy> parsed = new ConcurrentHashMap<>();
@@ -46,6 +51,7 @@ public final class ResourceAuthentication implements Authentication {
         this.store = store;
         this.isEngine = store.capabilities().asynchronous();
         this.owners = new GuardOwners(store);
+        this.systemItems = new SystemItemRights(store, resources);
         this.resources = resources;
         this.anonymous = Permissions.of(
                 new Principal(resources.account(), "anonymous"),
@@ -69,14 +75,34 @@ public final class ResourceAuthentication implements Authentication {
     }
 
     private Admission underPolicies(Admission own, InetSocketAddress peer) {
-        return new Admission(own.identity(), () -> underPolicies(own.caller().get(), peer));
+        return new Admission(
+                own.identity(),
+                networksOf(own, peer),
+                () -> underPolicies(own.caller().get(), peer));
+    }
+
+    private Set<String> networksOf(Admission own, InetSocketAddress peer) {
+        String address = PolicyPermission.addressOf(peer);
+        try {
+            Stream<Policy> ofUser =
+                    Objects.requireNonNullElse(own.caller().get().permission().ofUser(), anonymous).policies().stream();
+            Stream<Policy> ofTables = store.catalogWatch().tables().stream()
+                    .flatMap(table -> table.settings().policies().values().stream()
+                            .map(policy -> parse(policy.text(), table.name())));
+            return Stream.concat(ofUser, ofTables)
+                    .flatMap(policy -> policy.networksOf(address))
+                    .collect(Collectors.toSet());
+        } catch (ServiceException revokedOrUnreadable) {
+            return Set.of(address);
+        }
     }
 
     private Caller underPolicies(Caller caller, InetSocketAddress peer) {
         Permission own = new UnderPolicies(caller.permission(), peer);
         // A cache node without users leaves all rights to its endpoint.
         boolean derivesRights = isEngine || caller.permission() instanceof PolicyPermission;
-        return new Caller(caller.name(), derivesRights ? new GuardPermission(own, store, owners, resources) : own);
+        return new Caller(
+                caller.name(), derivesRights ? new GuardPermission(own, store, owners, systemItems, resources) : own);
     }
 
     /** The policy of a table is also that of its indexes. Backups and exports have none. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.gate.Gate;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
@@ -16,6 +17,7 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import java.time.InstantSource;
@@ -72,6 +74,33 @@ public final class GatedStore extends ForwardingStore {
         return all;
     }
 
+    /** A new record would take the table from an ALTER TABLE that is under way. */
+    private boolean needsMark(WriteRequest write) {
+        TableDefinition table = isPlanned(write) ? null : store.knownDefinition(write.table());
+        return table != null
+                && ForeignTimes.after(write, table) != ForeignTimes.of(table)
+                && !table.rules().containsKey("change");
+    }
+
+    private void markTimes(List<WriteRequest> writes) {
+        for (WriteRequest write : writes) {
+            if (needsMark(write)) {
+                SchemaAttempts.repeat(() -> {
+                    TableDescription table = store.describeTable(write.table());
+                    return needsMark(write)
+                            ? updateTable(new TableUpdate.Alter(
+                                    table.name(),
+                                    table.name(),
+                                    ForeignTimes.after(write, table.definition())
+                                            .markIn(table.definition().schema()),
+                                    null,
+                                    table.schemaStatus().version()))
+                            : table;
+                });
+            }
+        }
+    }
+
     /** Whether the table of a write was altered on its way, and so may have rules by now. */
     private static boolean wasOvertaken(WriteRequest write, StoreException failure) {
         return !isPlanned(write) && failure.isSchemaChanged();
@@ -79,6 +108,7 @@ public final class GatedStore extends ForwardingStore {
 
     @Override
     public WriteResponse write(WriteRequest request) {
+        markTimes(List.of(request));
         WriteRequest direct = direct(request);
         if (direct != null) {
             try {
@@ -95,7 +125,7 @@ public final class GatedStore extends ForwardingStore {
     @Override
     public Pending<WriteResponse> begin(WriteRequest request) {
         WriteRequest direct = direct(request);
-        if (direct == null) {
+        if (direct == null || needsMark(request)) {
             return Pending.refused();
         }
         Pending<WriteResponse> answer = store.begin(direct);
@@ -109,6 +139,7 @@ public final class GatedStore extends ForwardingStore {
 
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
+        markTimes(writes);
         List<WriteRequest> direct = direct(writes);
         if (direct == null) {
             return gate.writeEach(writes);
@@ -125,6 +156,7 @@ public final class GatedStore extends ForwardingStore {
 
     @Override
     public BatchWriteResponse batchWrite(BatchWriteRequest request) {
+        markTimes(request.writes());
         return direct(request.writes()) != null
                 ? store.batchWrite(request)
                 : new BatchWriteResponse(
@@ -136,6 +168,7 @@ public final class GatedStore extends ForwardingStore {
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
+        markTimes(request.writes());
         return needsGate(request) ? gate.transactWrite(request) : store.transactWrite(request);
     }
 
@@ -161,6 +194,14 @@ public final class GatedStore extends ForwardingStore {
         if (update instanceof TableUpdate.Alter alter) {
             owners.checkClaim(alter.table(), alter.schema().rules());
         }
-        return store.updateTable(update);
+        TableDescription changed = store.updateTable(update);
+        catalogWatch().publish();
+        return changed;
+    }
+
+    @Override
+    public void deleteTable(String table) {
+        store.deleteTable(table);
+        catalogWatch().publish();
     }
 }

@@ -8,12 +8,13 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /** Makes requests to a service without a connection, as if they came from a peer. */
-public record InProcessCalls(HttpService service, InetSocketAddress peer) implements InProcessEndpoint {
+public record InProcessCalls(HttpService service, Supplier<InetSocketAddress> peer) implements InProcessEndpoint {
     @Override
     public Response post(List<Map.Entry<String, String>> headers, byte[] body) throws IOException {
-        HttpCall call = new HttpCall("POST", "/", headers, body, peer);
+        HttpCall call = new HttpCall("POST", "/", headers, body, peer.get());
         // As over a network, a request is finished even if its statement is cancelled.
         HttpReply reply = body.length > service.maxBodyBytes(call)
                 ? service.tooLarge(call)

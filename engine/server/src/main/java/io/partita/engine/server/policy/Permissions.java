@@ -82,6 +82,10 @@ public final class Permissions {
         return statements.getOrDefault(action, List.of());
     }
 
+    public List<Policy> policies() {
+        return policies;
+    }
+
     public Principal principal() {
         return principal;
     }

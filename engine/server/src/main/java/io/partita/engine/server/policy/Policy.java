@@ -1,6 +1,7 @@
 package io.partita.engine.server.policy;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A policy that was read and checked. Immutable. */
@@ -49,6 +50,16 @@ public final class Policy {
         return statements.stream()
                 .map(statement -> statement.bind("anybody"))
                 .allMatch(statement -> resources.stream().anyMatch(statement::isAbout));
+    }
+
+    /** Returns the ranges in its conditions that contain an address. */
+    public Stream<String> networksOf(String address) {
+        return statements.stream()
+                .flatMap(statement -> statement.conditions().stream())
+                .filter(condition -> condition.operator().isAboutAddresses())
+                .flatMap(condition -> condition.values().stream()
+                        .filter(range -> condition.operator().fits(range, "").test(address)))
+                .map(range -> range.literal(""));
     }
 
     /** As it was written. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.endpoint.Secret;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.http.HttpCall;
 import java.net.InetSocketAddress;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +41,15 @@ public interface Authentication {
     /**
      * A caller who was authenticated once.
      *
-     * @param identity equal only for callers who may do the same
+     * @param identity equal only for callers who may do the same from the same address
+     * @param networks the address ranges that policies name, and that contain the address of the caller
      * @param caller with the permissions of this moment; it fails as {@link #authenticate} does once the key is no longer valid
      */
-    record Admission(Object identity, Supplier<Caller> caller) {}
+    record Admission(Object identity, Set<String> networks, Supplier<Caller> caller) {
+        public Admission(Object identity, Supplier<Caller> caller) {
+            this(identity, Set.of(), caller);
+        }
+    }
 
     /** Who calls. */
     record Caller(String name, Permission permission) {}

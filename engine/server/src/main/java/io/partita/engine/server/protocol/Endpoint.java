@@ -1,6 +1,7 @@
 package io.partita.engine.server.protocol;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.answer.CompactAnswer;
 import io.partita.engine.api.answer.EncodedPage;
@@ -10,6 +11,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.reduction.Reduction;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
@@ -55,6 +57,7 @@ public final class Endpoint implements HttpService {
     private final Map<String, Operation> operations;
     private final Authentication authentication;
     private final FenceCheck fences;
+    private final CatalogWatch catalog;
     private final Observer observer;
     private final String greeting;
     private final Resources resources;
@@ -71,7 +74,7 @@ public final class Endpoint implements HttpService {
     public Endpoint(
             Map<String, List<Operation>> targets,
             Authentication authentication,
-            FenceCheck fences,
+            ItemStore store,
             Observer observer,
             Resources resources,
             Supplier<List<RouterAddress>> routers) {
@@ -79,7 +82,8 @@ public final class Endpoint implements HttpService {
         targets.forEach((version, those) ->
                 those.forEach(operation -> operations.put(version + "." + operation.name(), operation)));
         this.authentication = authentication;
-        this.fences = fences;
+        this.fences = new FenceCheck(store);
+        this.catalog = store.catalogWatch();
         this.observer = observer;
         // Tools look for these very words, the space at their end included.
         this.greeting = "healthy: dynamodb." + resources.region() + ".amazonaws.com ";
@@ -243,7 +247,11 @@ public final class Endpoint implements HttpService {
                 Answer answer = answering.answer();
                 observe(null);
                 Page compact = CompactAnswer.MEDIA_TYPE.equals(call.header("Accept")) ? answer.compact() : null;
-                return compact == null ? Replies.of(id, contentType(), answer) : Replies.compact(id, compact);
+                HttpReply reply =
+                        compact == null ? Replies.of(id, contentType(), answer) : Replies.compact(id, compact);
+                return isOfDriver(call)
+                        ? reply.withHeaders(List.of(Map.entry(CatalogWatch.HEADER, Long.toString(catalog.version()))))
+                        : reply;
             } catch (ServiceException failure) {
                 return failed(failure);
             } catch (StoreException failure) {

@@ -1,6 +1,7 @@
 package io.partita.engine.server.session;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.Handshake;
 import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.api.session.SessionHost;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,17 +116,17 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
 
     private final class AdmittedUser implements SessionService.User {
         private final Authentication.Admission admission;
-        private final InetSocketAddress peer;
+        private final SessionStore.Origin origin;
 
         AdmittedUser(Authentication.Admission admission, InetSocketAddress peer) {
             this.admission = admission;
-            this.peer = peer;
+            this.origin =
+                    new SessionStore.Origin(admission, peer, endpoints.observer(), new StandingRights(tables.store()));
         }
 
-        /** A policy may depend on the address. */
         @Override
         public Object identity() {
-            return List.of(admission.identity(), peer.getAddress());
+            return List.of(admission.identity(), admission.networks());
         }
 
         @Override
@@ -144,13 +146,14 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
 
         @Override
         public ItemStore openStore(String tablePrefix) {
+            Supplier<SessionStore.Origin> current =
+                    () -> CurrentUser.get() instanceof AdmittedUser user ? user.origin : origin;
             InProcessCalls calls = new InProcessCalls(
-                    endpoints.behind().apply(call -> admission.caller().get()), peer);
-            return new SessionStore(
-                    stores.open(calls, tablePrefix),
-                    tables,
-                    new SessionStore.Origin(admission, peer, endpoints.observer()),
-                    stores::fence);
+                    endpoints
+                            .behind()
+                            .apply(call -> current.get().admission().caller().get()),
+                    () -> current.get().peer());
+            return new SessionStore(stores.open(calls, tablePrefix), tables, current, stores::fence);
         }
     }
 }

@@ -23,6 +23,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.FenceCheck;
@@ -57,28 +58,38 @@ final class SessionStore extends ForwardingStore {
 
     private final ItemStore store;
     private final SessionEntrance.Tables tables;
-    private final Origin origin;
+    private final Supplier<Origin> origins;
     private final Supplier<@Nullable String> fence;
     private final boolean isSingleServer;
-    private final StandingRights rights;
+
     private final Set<Snapshot> snapshots = ConcurrentHashMap.newKeySet();
 
     /** Who makes the calls, and who is told of them. */
-    record Origin(Authentication.Admission admission, InetSocketAddress peer, Observer observer) {}
+    record Origin(
+            Authentication.Admission admission, InetSocketAddress peer, Observer observer, StandingRights rights) {}
 
-    SessionStore(ItemStore requests, SessionEntrance.Tables tables, Origin origin, Supplier<@Nullable String> fence) {
+    SessionStore(
+            ItemStore requests,
+            SessionEntrance.Tables tables,
+            Supplier<Origin> origins,
+            Supplier<@Nullable String> fence) {
         super(requests);
         this.store = tables.store();
         this.tables = tables;
-        this.origin = origin;
+        this.origins = origins;
         this.fence = fence;
-        this.rights = new StandingRights(store);
+
         this.isSingleServer = store.capabilities().isEmbedded();
     }
 
     @Override
     public Capabilities capabilities() {
         return isSingleServer ? super.capabilities().inSingleServer() : super.capabilities();
+    }
+
+    @Override
+    public CatalogWatch catalogWatch() {
+        return store.catalogWatch();
     }
 
     @Override
@@ -211,21 +222,22 @@ final class SessionStore extends ForwardingStore {
     }
 
     private <T> T call(String operation, Predicate<DirectAccess> isAllowed, Supplier<T> direct, Supplier<T> asRequest) {
+        Origin origin = origins.get();
         Authentication.Caller caller;
         try {
             caller = origin.admission().caller().get();
         } catch (ServiceException revoked) {
             return asRequest.get();
         }
-        if (isAllowed.test(new DirectAccess(tables, caller.permission(), rights))) {
+        if (isAllowed.test(new DirectAccess(tables, caller.permission(), origin.rights()))) {
             long began = System.nanoTime();
             try {
                 T answer = direct.get();
-                observe(operation, caller, began, null);
+                observe(origin, operation, caller, began, null);
                 return answer;
             } catch (StoreException failure) {
                 if (isFinal(failure.code(), System.nanoTime() - began)) {
-                    observe(operation, caller, began, ServiceException.of(failure));
+                    observe(origin, operation, caller, began, ServiceException.of(failure));
                     throw failure;
                 }
             }
@@ -240,8 +252,12 @@ final class SessionStore extends ForwardingStore {
                 || (code == ErrorCode.UNAVAILABLE && nanos > PROMPT_NANOS);
     }
 
-    private void observe(
-            String operation, Authentication.Caller caller, long began, @Nullable ServiceException failure) {
+    private static void observe(
+            Origin origin,
+            String operation,
+            Authentication.Caller caller,
+            long began,
+            @Nullable ServiceException failure) {
         origin.observer()
                 .answered(new Observer.Exchange(
                         null, origin.peer(), operation, caller.name(), 0, System.nanoTime() - began, failure));

@@ -13,13 +13,18 @@ import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 import static io.partita.engine.server.table.TableMembers.TAGS;
 import static io.partita.engine.server.table.TableMembers.THROUGHPUT;
 
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
@@ -56,11 +61,13 @@ final class CreateTable implements Operation {
             Member.unsupported("GlobalTableSourceArn"),
             Member.unsupported("GlobalTableSettingsReplicationMode"));
 
+    private final CatalogWatch catalog;
     private final TableStates states;
     private final DescriptionWriter writer;
     private final Resources resources;
 
-    CreateTable(TableStates states, DescriptionWriter writer, Resources resources) {
+    CreateTable(CatalogWatch catalog, TableStates states, DescriptionWriter writer, Resources resources) {
+        this.catalog = catalog;
         this.states = states;
         this.writer = writer;
         this.resources = resources;
@@ -77,7 +84,9 @@ final class CreateTable implements Operation {
         TableDefinition definition =
                 Declaration.ordered(Declaration.table(request, request.require(DEFINITIONS)), request);
         checkSupported(request.get(ENCRYPTION));
-        call.permission().require(name(), resources.table(definition.name()));
+        if (!servesRowLocks(definition, call.permission())) {
+            call.permission().require(name(), resources.table(definition.name()));
+        }
         String policy = request.get(POLICY);
         if (policy != null) {
             call.permission().require("PutResourcePolicy", resources.table(definition.name()));
@@ -89,6 +98,19 @@ final class CreateTable implements Operation {
                     definition.settings().withPolicies(Map.of(ResourcePolicy.OF_TABLE, new ResourcePolicy(policy, 1))));
         }
         return writer.answer("TableDescription", states.create(definition));
+    }
+
+    /** A user who may write a table may create the table of locks for its prefix, exactly as the driver defines it. */
+    private boolean servesRowLocks(TableDefinition table, Permission permission) {
+        String locks = SystemTable.ROW_LOCKS.tableName();
+        return table.name().endsWith(locks)
+                && table.equals(SystemTable.ROW_LOCKS.definition().withName(table.name()))
+                && !permission.denies(Access.of(Action.CREATE_TABLE, resources.table(table.name())))
+                && catalog.tables().stream()
+                        .anyMatch(other -> other.name()
+                                        .regionMatches(
+                                                0, table.name(), 0, table.name().length() - locks.length())
+                                && permission.allows(Access.of(Action.UPDATE_ITEM, resources.table(other.name()))));
     }
 
     /** Refuses what a table cannot have here, rather than to leave it out in silence. */

@@ -1,6 +1,8 @@
 package io.partita.engine.server.table;
 
 import io.partita.engine.api.CallerRights;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -18,9 +20,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Names the caller, and the writes that the caller may not make on one table, or on any. A tool then need not offer them. */
-public record DescribeRights(Resources resources) implements Operation {
+public record DescribeRights(ItemStore store, Resources resources) implements Operation {
 
     private static final Member<String> TABLE = Member.of("TableName", TableNames.SHAPE)
             .with(Constraint.NAME_CHARACTERS)
@@ -53,7 +57,24 @@ public record DescribeRights(Resources resources) implements Operation {
         }
         return Answer.of(new CallerRights(
                         user == null ? "" : user.principal().userName(),
-                        WRITES.stream().filter(isDenied).map(Action::operation).collect(Collectors.toSet()))
+                        Stream.concat(
+                                        WRITES.stream().filter(isDenied).map(Action::operation),
+                                        deniedScans(table, permission))
+                                .collect(Collectors.toSet()))
                 .encode());
+    }
+
+    /** The right to scan a table includes its ordered indexes, unless a statement denies them. */
+    private Stream<String> deniedScans(@Nullable String table, Permission permission) {
+        TableDefinition known = table == null ? null : store.knownDefinition(table);
+        if (known == null) {
+            return Stream.empty();
+        } else if (permission.grant(Access.of(Action.SCAN, resources.of(table, null))) == Grant.NO_ITEMS) {
+            return Stream.of(Action.SCAN.operation());
+        }
+        return known.indexes().stream()
+                .filter(index -> index.key().ordered()
+                        && permission.denies(Access.of(Action.SCAN, resources.of(table, index.name()))))
+                .map(index -> CallerRights.scanOf(index.name()));
     }
 }

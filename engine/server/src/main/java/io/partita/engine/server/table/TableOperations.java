@@ -18,7 +18,7 @@ public final class TableOperations {
         List<Operation> operations = new ArrayList<>(new PolicyOperations(store, resources).operations());
         Collections.addAll(
                 operations,
-                new CreateTable(states, writer, resources),
+                new CreateTable(store.catalogWatch(), states, writer, resources),
                 new DescribeTable(store, states, writer, resources),
                 new UpdateTable(store, states, writer, resources),
                 new DeleteTable(states, writer, resources),

@@ -2,6 +2,11 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
 /** RocksDB's classes and native code, the one library that the driver shares with its application. */
@@ -9,6 +14,8 @@ public final class RocksLibrary {
     private static final int OLDEST_RELEASE = 11;
     private static final String NEEDED =
             "A database on disk needs org.rocksdb:rocksdbjni " + OLDEST_RELEASE + " or newer";
+
+    private static boolean isUnpacked;
 
     private RocksLibrary() {}
 
@@ -20,6 +27,7 @@ public final class RocksLibrary {
     public static void load() {
         int major;
         try {
+            unpack();
             RocksDB.loadLibrary();
             major = RocksDB.rocksdbVersion().getMajor();
         } catch (NoClassDefFoundError missing) {
@@ -43,6 +51,28 @@ public final class RocksLibrary {
                     NEEDED + ", but an older one comes first on the class path: "
                             + RocksDB.class.getResource("RocksDB.class")
                             + ". Replace it, or connect to a server (jdbc:partita://HOST:PORT), which needs none");
+        }
+    }
+
+    /** Deletes the unpacked file as soon as it is loaded. RocksDB would wait for an orderly exit, so each killed process would leave one. */
+    private static synchronized void unpack() {
+        if (isUnpacked || System.getenv("ROCKSDB_SHAREDLIB_DIR") != null) {
+            return;
+        }
+        NativeLibraryLoader loader = NativeLibraryLoader.getInstance();
+        isUnpacked = true;
+        try {
+            Path directory = Files.createTempDirectory("partita-native");
+            directory.toFile().deleteOnExit();
+            loader.loadLibrary(directory.toString());
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+                for (Path file : files) {
+                    Files.delete(file);
+                }
+            }
+            Files.delete(directory);
+        } catch (IOException failure) {
+            // Windows keeps a loaded file. Any other cause fails RocksDB's own attempt too, which reports it.
         }
     }
 }

@@ -42,6 +42,14 @@ public final class FollowingViews {
         consequences(result)
                 .forEach(text -> warnings.accept(new Execution.Warning(
                         Execution.Warning.VIEW_AFFECTED, "the view \"" + view.name() + "\" " + text)));
+        String name = change.after().name();
+        if (!name.equals(change.before().name())
+                && view.tables().contains(change.before().name())) {
+            warnings.accept(new Execution.Warning(
+                    Execution.Warning.VIEW_AFFECTED,
+                    "the view \"" + view.name() + "\" now reads \"" + name
+                            + "\"; if it is to read a new table of the old name, use CREATE OR REPLACE VIEW"));
+        }
         return view.rewritten(
                 result.draft().edits.apply(),
                 view.tables().stream()

@@ -85,8 +85,8 @@ final class PlanOutline {
             return Outline.of("AdvisoryLocks", of(advisory.query()));
         } else if (plan instanceof Plan.LockingTables) {
             return Outline.of("LockTables");
-        } else if (plan instanceof Plan.SettingTimeout) {
-            return Outline.of("Set time-out");
+        } else if (plan instanceof Plan.ChangingSettings || plan instanceof Plan.OfPort) {
+            return Outline.of("Session");
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("MoveSequences", of(taking.query()));
         } else if (plan instanceof Plan.BackingUp backup) {
@@ -102,12 +102,11 @@ final class PlanOutline {
             return Outline.of("ChangeType");
         } else if (plan instanceof Plan.SettingConstraints) {
             return Outline.of("Set constraints");
-        } else if (plan instanceof Plan.Unchanged || plan instanceof Plan.WithoutEffect) {
+        } else if (plan instanceof Plan.Unchanged) {
             return Outline.of("Nothing");
         } else if (plan instanceof Plan.Transacting transacting) {
             return Outline.of("Transaction " + transacting.step().name().toLowerCase(Locale.ROOT));
-        } else if (plan instanceof Plan.SettingTimeZone) {
-            return Outline.of("Set time zone");
+
         } else if (plan instanceof Plan.Describing) {
             return Outline.of("Show columns");
         } else if (plan instanceof Plan.Showing showing) {

@@ -32,7 +32,7 @@ public final class MissingNames {
         List<String> attributes = new ArrayList<>();
         for (UnsampledName name : names) {
             if (name.tables().contains(table)) {
-                attributes.add(name.name().text());
+                attributes.add(name.path().attribute());
             }
         }
         return attributes;
@@ -42,7 +42,7 @@ public final class MissingNames {
     synchronized void observe(String table, Item item) {
         for (int i = names.size() - 1; i >= 0; i--) {
             UnsampledName name = names.get(i);
-            if (item.get(name.name().text()) != null && name.tables().contains(table)) {
+            if (name.path().in(item) != null && name.tables().contains(table)) {
                 onFound.accept(names.remove(i));
             }
         }

@@ -50,9 +50,9 @@ record AccessRead(
         return context.workers();
     }
 
-    /** Warns if a write depends on a global index. The store may have no way to wait for it. */
+    /** Warns if a write or a strong read depends on a global index. The store may have no way to wait for it. */
     void warnOfLag(@Nullable IndexDefinition index) {
-        if (context.isOfWrite()
+        if ((context.isOfWrite() || context.asksForConsistency(access))
                 && index != null
                 && index.isGlobal()
                 && !context.store().capabilities().consistentIndexes()) {

@@ -212,8 +212,8 @@ final class BatchKeyReader {
 
     /** The keys that a value names: itself, or the ways in which a time is written. */
     private static List<AttributeValue> named(Scalar scalar, AttributeValue value, Arguments arguments) {
-        return scalar instanceof Scalar.Call call && TimeKeys.time(scalar) != null
-                ? TimeKeys.spellings(value, call.operands(), arguments)
+        return scalar instanceof Scalar.Call call && call.function() instanceof TimeKeys times
+                ? times.spellings(value, call.operands(), arguments)
                 : List.of(value);
     }
 

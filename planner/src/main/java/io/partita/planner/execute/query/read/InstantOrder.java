@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Puts items whose sort key is an instant into the order of time. The store sorts text, which differs from that order only
- * within one millisecond: {@code .123Z} comes after {@code .1234Z}.
+ * within one second: {@code .123Z} comes after {@code .1234Z}, and {@code 59Z} after {@code 59.5Z}. SQL always writes three digits, so
+ * in a SQL table one millisecond is enough.
  */
 final class InstantOrder implements Cursor<Item> {
     /** The microseconds of a millisecond. An index can have any number of equal keys, and a LIMIT must not read them all. */
@@ -21,12 +22,14 @@ final class InstantOrder implements Cursor<Item> {
 
     private final Cursor<Item> input;
     private final String key;
+    private final boolean hasOwnTimes;
     private final Comparator<Item> order;
     private Iterator<Item> sorted = Collections.emptyIterator();
     private @Nullable Item following;
     private boolean hasBegun;
 
-    InstantOrder(Cursor<Item> input, String key, boolean ascending) {
+    InstantOrder(Cursor<Item> input, String key, boolean ascending, boolean hasOwnTimes) {
+        this.hasOwnTimes = hasOwnTimes;
         this.input = input;
         this.key = key;
         Comparator<Item> byDigits = Comparator.comparing(item -> text(item, key).replace("Z", ""));
@@ -34,16 +37,22 @@ final class InstantOrder implements Cursor<Item> {
     }
 
     /** Whether the first items of a page are known without the next page. */
-    static boolean settles(List<Item> page, long count, String key) {
+    static boolean settles(List<Item> page, long count, String key, boolean hasOwnTimes) {
         return count > 0
                 && page.size() > count
-                && !haveOneMillisecond(page.get((int) count - 1), page.get(page.size() - 1), key);
+                && !mayBeMisplaced(page.get((int) count - 1), page.get(page.size() - 1), key, hasOwnTimes);
     }
 
-    private static boolean haveOneMillisecond(Item one, Item other, String key) {
+    private static boolean mayBeMisplaced(Item one, Item other, String key, boolean hasOwnTimes) {
         String first = text(one, key);
         String second = text(other, key);
-        return !TimeKeys.areApart(first, second) && millisecond(first).equals(millisecond(second));
+        boolean isInstant = TimeKeys.Kind.of(first) == TimeKeys.Kind.INSTANT;
+        if (isInstant && (!hasOwnTimes || !first.contains("."))) {
+            return first.regionMatches(0, second, 0, TimeKeys.SECOND);
+        }
+        return hasOwnTimes
+                && !TimeKeys.areApart(first, second)
+                && millisecond(first).equals(millisecond(second));
     }
 
     private static String millisecond(String text) {
@@ -65,7 +74,9 @@ final class InstantOrder implements Cursor<Item> {
             do {
                 run.add(following);
                 following = input.next();
-            } while (following != null && run.size() < MOST_ITEMS && haveOneMillisecond(run.get(0), following, key));
+            } while (following != null
+                    && run.size() < MOST_ITEMS
+                    && mayBeMisplaced(run.get(0), following, key, hasOwnTimes));
             run.sort(order);
             sorted = run.iterator();
         }

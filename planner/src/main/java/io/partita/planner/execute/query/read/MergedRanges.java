@@ -55,6 +55,8 @@ final class MergedRanges implements Cursor<Item> {
     /** A packed timestamp has one spelling, so those of one kind are in order. */
     private final boolean isPacked;
 
+    private final boolean hasOwnTimes;
+
     private final int firstPage;
     /** The only source, until two of its items are so close in time that they need the queue; or null. */
     private @Nullable RangeSource direct;
@@ -86,6 +88,7 @@ final class MergedRanges implements Cursor<Item> {
         this.arguments = context.arguments();
         String column = order.hasTimestamp() ? timestampOf(path).part().column() : null;
         this.timestamp = column == null ? null : new PlacedAttribute(column);
+        this.hasOwnTimes = path.key().target().table().hasOwnTimes();
         this.isPacked = order.hasTimestamp() && timestampOf(path).isPacked();
         this.memory =
                 new MemoryBound(context.execution(), "to merge ranges", "sort them instead, with the hint NO_INDEX");
@@ -268,7 +271,11 @@ final class MergedRanges implements Cursor<Item> {
 
         private @Nullable AttributeValue[] edge(@Nullable AttributeValue[] keys, String text) {
             @Nullable AttributeValue[] edge = Arrays.copyOf(keys, order.timestamp() + 1);
-            edge[order.timestamp()] = TimeKeys.horizon(text, kind, order.ascending(), arguments);
+
+            // Another program's whole second, which ends in Z, follows all its fractions.
+            boolean awaitsWholeSecond = order.ascending() && !isPacked && TimeKeys.hasSeconds(text) && !hasOwnTimes;
+            edge[order.timestamp()] = TimeKeys.horizon(
+                    awaitsWholeSecond ? text.substring(0, TimeKeys.SECOND) : text, kind, order.ascending(), arguments);
             return edge;
         }
 

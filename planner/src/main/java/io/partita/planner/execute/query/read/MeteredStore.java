@@ -147,6 +147,7 @@ public final class MeteredStore {
                     unused -> true);
             if (count.isPresent()) {
                 execution.addRequest(Consumed.NOTHING, 0, 0);
+                execution.readCheck().afterRead(state.lasting());
             }
             return count;
         } catch (StoreException failure) {
@@ -240,6 +241,7 @@ public final class MeteredStore {
 
     private void tally(Consumed consumed, long itemsRead, long itemsReturned) {
         execution.addRequest(consumed, itemsRead, itemsReturned);
+        execution.readCheck().afterRead(state.lasting());
         if (gate != null) {
             gate.take(consumed.readUnits(), itemsRead, execution);
         }

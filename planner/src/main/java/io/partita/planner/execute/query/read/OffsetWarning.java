@@ -1,9 +1,9 @@
 package io.partita.planner.execute.query.read;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.access.Cursor;
-import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.KeyColumn;
 import io.partita.planner.model.session.Execution;
@@ -27,7 +27,11 @@ final class OffsetWarning implements UnaryOperator<Item> {
         Cursor<Item> watched = entries;
         for (KeyColumn column : path.key().columns()) {
             if (!column.isPacked() && column.type().isTimestamp()) {
-                watched = watched.map(new OffsetWarning(column.attribute().name(), execution));
+                OffsetWarning warning = new OffsetWarning(column.attribute().name(), execution);
+                if (ForeignTimes.of(path.key().target().table().definition()) == ForeignTimes.MISPLACED) {
+                    warning.warn();
+                }
+                watched = watched.map(warning);
             }
         }
         return watched;
@@ -35,14 +39,18 @@ final class OffsetWarning implements UnaryOperator<Item> {
 
     @Override
     public Item apply(Item entry) {
-        if (!hasWarned && attribute.of(entry) instanceof StringValue time && TimeKeys.hasOtherOffset(time.value())) {
-            hasWarned = true;
-            execution.warn(
-                    new Execution.Warning(
-                            Execution.Warning.OTHER_TYPE,
-                            "\"" + name
-                                    + "\" holds a time with an offset such as +02:00, which a range can miss or misplace; write such times in UTC"));
+        if (!hasWarned && attribute.of(entry) instanceof StringValue time && ForeignTimes.hasOffset(time.value())) {
+            warn();
         }
         return entry;
+    }
+
+    private void warn() {
+        hasWarned = true;
+        execution.warn(new Execution.Warning(
+                Execution.Warning.OTHER_TYPE,
+                "\"" + name
+                        + "\" holds a time with an offset such as +02:00, which a range can miss or misplace; write such times in UTC, or index the column WHERE "
+                        + name + " IS NOT NULL"));
     }
 }

@@ -60,7 +60,9 @@ final class QueryReader {
         List<KeySchema.KeyAttribute> sorts = branch.schema().sorts();
         int fixed = branch.sortPrefix().size();
         return fixed < sorts.size()
-                        && branch.table().holdsInstants(sorts.get(fixed).name())
+                        && (branch.table().hasOwnTimes()
+                                ? branch.table().holdsInstants(sorts.get(fixed).name())
+                                : branch.table().isTimestamp(sorts.get(fixed).name()))
                 ? sorts.get(fixed).name()
                 : null;
     }
@@ -127,7 +129,7 @@ final class QueryReader {
                 ? new PagedItems(pages(branches.get(0), options, size)).opened()
                 : manyBranches(options, size);
         if (instants != null) {
-            items = new InstantOrder(items, instants, branches.get(0).ascending());
+            items = new InstantOrder(items, instants, branches.get(0).ascending(), table().hasOwnTimes());
         }
         KeySchema key = table().description().definition().key();
         if (overlaps) {
@@ -188,7 +190,7 @@ final class QueryReader {
                         || (instants != null
                                 && read.access().remainder() == null
                                 && InstantOrder.settles(
-                                        page.items(), read.demand().items(), instants));
+                                        page.items(), read.demand().items(), instants, table().hasOwnTimes()));
         return new PageSequence(
                 pageOptions -> read.page(
                         pageOptions,

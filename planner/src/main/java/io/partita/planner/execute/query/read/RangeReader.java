@@ -152,7 +152,8 @@ final class RangeReader {
                 || InstantOrder.settles(
                         page.items(),
                         taken,
-                        MergedRanges.timestampOf(path).attribute().name());
+                        MergedRanges.timestampOf(path).attribute().name(),
+                        target.table().hasOwnTimes());
     }
 
     private int firstMergedPage() {

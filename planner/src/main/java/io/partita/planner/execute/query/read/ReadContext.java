@@ -59,8 +59,12 @@ public record ReadContext(
 
     /** The same for an optimistic attempt, whose scans count from the start. */
     ReadContext inAttempt(Snapshot attempt) {
-        return new ReadContext(
-                store, workers, arguments, execution, scans.afresh(), isOfWrite, ReadState.ofAttempt(attempt));
+        return again(ReadState.ofAttempt(attempt));
+    }
+
+    /** Returns the context of another run of the statement's reads, whose scans count from the start. */
+    public ReadContext again(ReadState other) {
+        return new ReadContext(store, workers, arguments, execution, scans.afresh(), isOfWrite, other);
     }
 
     SessionOptions options() {

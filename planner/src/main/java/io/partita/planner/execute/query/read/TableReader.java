@@ -52,7 +52,8 @@ public final class TableReader {
         } else if (path instanceof AccessPath.Nothing) {
             return Cursor.empty();
         }
-        return QueryReader.open(read, List.of(path), true);
+        Item guarded = UniqueReader.beforeIndex(read);
+        return guarded == null ? QueryReader.open(read, List.of(path), true) : Cursor.of(List.of(guarded));
     }
 
     /** The items of one access after another. */
@@ -140,7 +141,7 @@ public final class TableReader {
         } else if (path instanceof FanOut fanOut) {
             return QueryReader.counts(read, fanOut.branches());
         } else if (path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery) {
-            return QueryReader.counts(read, List.of(path));
+            return UniqueReader.precedesIndex(read) ? null : QueryReader.counts(read, List.of(path));
         }
         return null;
     }

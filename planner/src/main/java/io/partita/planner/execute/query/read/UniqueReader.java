@@ -1,5 +1,6 @@
 package io.partita.planner.execute.query.read;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Projection;
@@ -25,11 +26,13 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Combinations;
+import io.partita.planner.model.plan.TableAccess;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds rows by the guards of their unique values. It reads all guards before the first row, so an UPDATE never meets its own results.
@@ -52,6 +55,32 @@ final class UniqueReader {
 
     static Cursor<Item> open(AccessRead read, AccessPath.UniqueLookup path) {
         return new UniqueReader(read, path).open();
+    }
+
+    /** Whether a query of an index that may lag has a guard to try first. */
+    static boolean precedesIndex(AccessRead read) {
+        return read.access().path() instanceof AccessPath.IndexQuery query
+                && query.byGuard() != null
+                && !read.context().store().capabilities().consistentIndexes();
+    }
+
+    /** Returns the row of that guard, or null if the index has to answer. At such an endpoint, the rows of SDKs have no guards. */
+    static @Nullable Item beforeIndex(AccessRead read) {
+        if (!precedesIndex(read)) {
+            return null;
+        }
+        TableAccess lookup =
+                read.access().by(((AccessPath.IndexQuery) read.access().path()).byGuard());
+        try (Cursor<Item> rows = TableReader.open(lookup, read.context(), read.demand())) {
+            return rows.next();
+        } catch (QueryException failure) {
+            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
+                    || (failure.getCause() instanceof StoreException refusal
+                            && refusal.code() == ErrorCode.ACCESS_DENIED)) {
+                return null;
+            }
+            throw failure;
+        }
     }
 
     private Cursor<Item> open() {

@@ -170,6 +170,33 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
         } while (options.startKey() != null);
     }
 
+    /** As {@link #forEachPage}, for a change that can still be undone. */
+    void forEachPageWithinBudget(SqlTable table, String task, ChangeLease lease, Consumer<List<Item>> action) {
+        forEachPage(table, task, lease, rows -> {
+            checkBudget(table.name(), 1);
+            action.accept(rows);
+        });
+    }
+
+    /** Whether an operator has set a budget that the client cannot raise. Only such a budget bounds definitions. */
+    boolean hasBudget() {
+        return execution().options().work().isCostFixed()
+                && execution().options().maxReadUnits() > 0;
+    }
+
+    /** Refuses a change whose reads so far, if they are made so many times, pass the budget. */
+    void checkBudget(String table, int times) {
+        if (hasBudget()
+                && times * execution().tally().consumed().readUnits()
+                        > execution().options().maxReadUnits()) {
+            throw new QueryException(
+                    QueryErrorCode.BUDGET_EXCEEDED,
+                    "the change has to read all of \"" + table + "\", which takes more than the budget of "
+                            + (long) execution().options().maxReadUnits()
+                            + " read units; nothing has changed. Ask the operator to raise maxReadUnits");
+        }
+    }
+
     /** Sends writes to one table, and returns the failure of each one whose condition was false. */
     List<@Nullable StoreException> send(ChangeLease lease, List<WriteRequest> writes) {
         return send(lease, held -> writes);

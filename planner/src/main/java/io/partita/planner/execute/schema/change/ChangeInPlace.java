@@ -262,7 +262,8 @@ final class ChangeInPlace {
             completion.related().announce(lease, target.name(), target.rules(), parents);
             if (readsRows()) {
                 RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
-                context.forEachPage(before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));
+                context.forEachPageWithinBudget(
+                        before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));
                 audit.checkParents(
                         before, row -> StagedRows.finishing(row, steps).applyTo(row));
                 conversion.finish();

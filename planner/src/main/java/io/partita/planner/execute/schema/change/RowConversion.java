@@ -93,8 +93,11 @@ final class RowConversion {
                 .forEach((column, value) -> converted.compute(
                         column,
                         (name, old) -> target.rowRules().generated().containsKey(column)
-                                ? null
-                                : assigned(column, orOwn(value.evaluate(row, arguments), row, column))));
+                                ? old
+                                : orNull(
+                                        assigned(column, orOwn(value.evaluate(row, arguments), row, column)),
+                                        old,
+                                        column)));
         constants.forEach(converted::putIfAbsent);
         rewrite.filled()
                 .forEach((column, value) -> converted.computeIfAbsent(
@@ -116,6 +119,12 @@ final class RowConversion {
         Item complete = target.rowRules().complete(item);
         claimed.forEach(column -> requireKept(row, column, complete.get(column)));
         return complete;
+    }
+
+    /** A stored NULL stays one. */
+    private @Nullable AttributeValue orNull(
+            @Nullable AttributeValue value, @Nullable AttributeValue old, String column) {
+        return value == null && !Truth.isKnown(old) && columns.of(column).takesNull() ? old : value;
     }
 
     /** A row that gets no value for a claimed column keeps its own. */

@@ -281,7 +281,7 @@ public final class TableChanges {
 
     private void fill(ChangeLease lease, Supplier<RowSource> query) {
         SqlTable table = lease.table();
-        ColumnRules columns = ColumnRules.ofCopies(table.definition());
+        ColumnRules columns = ColumnRules.ofCopies(table.definition()).keeping(any -> true);
         // The source may have one moment under two keys, as a local time and as an instant.
         WriteOptions options = table.primaryKey().stream().anyMatch(table::holdsInstants)
                 ? TableMove.ifAbsent(table)
@@ -352,6 +352,9 @@ public final class TableChanges {
 
     /** Empties tables, children before their parents. No writer finds some of those with constraints empty and others not. */
     public void truncate(List<String> names) {
+        if (context.hasBudget()) {
+            names.forEach(name -> Truncation.checkBudget(context, existing(name)));
+        }
         Map<String, ChangeLease> leases = new LinkedHashMap<>();
         try {
             for (String name : names) {

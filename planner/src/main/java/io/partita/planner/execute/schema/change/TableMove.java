@@ -169,7 +169,7 @@ record TableMove(ChangeContext context, Settling settling) {
                     throw violation;
                 });
         WriteOptions ifAbsent = ifAbsent(target);
-        context.forEachPage(lease.table(), "copying " + name, lease, page -> {
+        context.forEachPageWithinBudget(lease.table(), "copying " + name, lease, page -> {
             List<Item> rows = page.stream()
                     .map(conversion::convert)
                     .map(row -> withoutNullKeys(row, target.definition()))

@@ -18,6 +18,7 @@ import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.BatchBackoff;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +29,8 @@ import java.util.Objects;
  * written meanwhile may stay.
  */
 final class Truncation {
+    private static final int COUNTED_PAGE_ROWS = 200;
+
     private final ItemStore store;
     private final SqlCatalog catalog;
     private final BatchBackoff backoff;
@@ -39,6 +42,22 @@ final class Truncation {
         this.catalog = context.catalog();
         this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
         this.fence = fence;
+    }
+
+    /** Counts the items first, because a truncation that stopped at its budget would be half done. */
+    static void checkBudget(ChangeContext context, SqlTable table) {
+        if (context.store().capabilities().tableChanges()
+                && !table.definition().settings().stream().isOn()) {
+            return;
+        }
+        ReadOptions options = ReadOptions.DEFAULT.withLimit(COUNTED_PAGE_ROWS);
+        do {
+            Page page = context.store().scan(new ScanRequest(table.name(), null, 0, 1, options));
+            context.execution().addRequest(page.consumed(), page.scannedCount(), page.count());
+            // The strong read that follows costs twice as much as this one.
+            context.checkBudget(table.name(), 3);
+            options = options.startingAfter(page.lastKey());
+        } while (options.startKey() != null);
     }
 
     /** @throws QueryException if it cannot go on; the message says how many items are gone */

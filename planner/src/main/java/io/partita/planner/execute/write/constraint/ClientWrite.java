@@ -172,7 +172,8 @@ public final class ClientWrite {
     private Map<String, AttributeValue> completed(Item given) {
         RowRules rules = table.rowRules();
         try {
-            return new HashMap<>(rules.complete(given).attributes());
+            return new HashMap<>(
+                    rules.complete(rules.withoutGenerated(given, before)).attributes());
         } catch (QueryException failedExpression) {
             if (isStrict) {
                 throw failedExpression;

@@ -1,5 +1,7 @@
 package io.partita.planner.execute.write.constraint;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -19,6 +21,7 @@ import io.partita.planner.execute.write.transaction.CurrentItems;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -78,7 +81,10 @@ final class RowWrites {
         Item changed = request.update().applyTo(before == null ? key.itemOf(id.key()) : before);
         WriteKeys.require(table, changed);
         Set<String> assigned = Watched.assigned(request.update());
-        Item after = spellings.withUniqueValues(table, table.rowRules().complete(changed), assigned::contains);
+        Item after = spellings.withUniqueValues(
+                table,
+                table.rowRules().complete(table.rowRules().withoutGenerated(changed, before)),
+                assigned::contains);
         table.rowRules().check(after, arguments);
         RowChange change = new RowChange(table, before, after);
         // A packed key can keep its bytes when its time gets the other kind, and so another value.
@@ -152,12 +158,12 @@ final class RowWrites {
             ItemId id = change.id(change.after());
             items.lock(id, LockMode.FOR_NO_KEY_UPDATE);
             if (items.read(id) != null) {
-                throw WriteKeys.duplicate(change.table(), change.after());
+                throw duplicateOrConflict(change);
             }
             items.depend(id, Set.of());
             items.write(new WriteRequest.Put(
                     id.table(), change.after(), change.table().guard(WriteOptions.DEFAULT)));
-            items.explain(id, () -> WriteKeys.duplicate(change.table(), change.after()));
+            items.explain(id, () -> duplicateOrConflict(change));
         }
 
         all.addAll(changes.values());
@@ -165,5 +171,15 @@ final class RowWrites {
         moving.clear();
         changes.clear();
         return all;
+    }
+
+    /** Two writers that move one row to the same key have a conflict, which another attempt resolves. */
+    private QueryException duplicateOrConflict(RowChange move) {
+        return items.isOutdated(move.id(move.before()))
+                ? QueryException.of(new StoreException(
+                        ErrorCode.TRANSACTION_CONFLICT,
+                        "another transaction has moved a row of \""
+                                + move.table().name() + "\" to the same key"))
+                : WriteKeys.duplicate(move.table(), move.after());
     }
 }

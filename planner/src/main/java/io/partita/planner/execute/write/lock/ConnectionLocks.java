@@ -1,5 +1,6 @@
 package io.partita.planner.execute.write.lock;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.Lock;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
@@ -42,6 +43,28 @@ public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCl
             }
         }
         return items.acquireUnchecked(List.of(lock), new Contention(pause, execution, patience), this::note);
+    }
+
+    /**
+     * Fails once if another connection may have got one of the locks, and then gives up all of them.
+     *
+     * @throws QueryException LOCK_NOT_AVAILABLE, or the failure of the store
+     */
+    public void requireHeld() {
+        try {
+            if (holdsAny() && !items.holdsAll()) {
+                unlockAll();
+                throw new QueryException(
+                        QueryErrorCode.LOCK_NOT_AVAILABLE,
+                        "an advisory lock of this connection expired while it could not be renewed, and the connection has given up the others; lock again, and repeat the work that needed the lock");
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    private synchronized boolean holdsAny() {
+        return !held.isEmpty();
     }
 
     private synchronized void note(Lock lock) {

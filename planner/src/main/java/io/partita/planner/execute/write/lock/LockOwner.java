@@ -50,6 +50,9 @@ public final class LockOwner {
     private final Map<String, Integer> unchecked = new HashMap<>();
 
     private @Nullable String awaited;
+    /** No lease of this owner ends before this time. */
+    private volatile long safeUntil = Long.MAX_VALUE;
+
     private long versions;
     private boolean isRenewed = true;
 
@@ -188,6 +191,18 @@ public final class LockOwner {
         }
     }
 
+    /** Only the time-out ends a cycle through a table that this user may not write. */
+    private LockItem readIfAllowed(String id) {
+        try {
+            return read(id);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return LockItem.free(id);
+        }
+    }
+
     private static boolean admits(LockItem lock, Map<String, LockItem.Lease> rivals, boolean exclusively) {
         return rivals.isEmpty() || !(exclusively || lock.isExclusive());
     }
@@ -229,7 +244,7 @@ public final class LockOwner {
         announce(id);
         Set<String> visited = new HashSet<>();
         Deque<String> open = new ArrayDeque<>();
-        for (LockItem lock = read(id); lock != null; lock = open.isEmpty() ? null : read(open.remove())) {
+        for (LockItem lock = read(id); lock != null; lock = open.isEmpty() ? null : readIfAllowed(open.remove())) {
             if (!visited.isEmpty() && lock.holders().containsKey(owner)) {
                 throw onDeadlock.get();
             }
@@ -255,18 +270,45 @@ public final class LockOwner {
         }
     }
 
-    private synchronized void renew() {
+    /** Returns why a lock was not renewed, or null if all were. */
+    private synchronized @Nullable StoreException renew() {
+        StoreException failure = null;
         if (isRenewed) {
             LockItem.Lease lease = lease();
             String version = nextVersion();
-            table.writeQuietly(held.keySet().stream()
+            List<WriteRequest> writes = held.keySet().stream()
                     .map(id -> LockItem.renew(id, owner, lease, version))
-                    .toList());
+                    .toList();
+            for (WriteOutcome outcome :
+                    writes.isEmpty() ? List.<WriteOutcome>of() : table.store().writeEach(writes)) {
+                failure = outcome instanceof WriteOutcome.Failed failed ? failed.failure() : failure;
+            }
+            safeUntil = failure == null ? lease.expires() : Long.MIN_VALUE;
         }
+        return failure;
     }
 
-    private LockItem.Lease lease() {
-        return new LockItem.Lease(table.now() + RowLocks.LEASE.toMillis(), awaited);
+    /**
+     * Returns whether it still has all its locks. It asks the store only if a renewal has failed or is overdue.
+     *
+     * @throws StoreException if the store cannot say
+     */
+    boolean holdsAll() {
+        StoreException failure = table.now() + RowLocks.LEASE.toMillis() / 2 < safeUntil ? null : renew();
+        if (failure != null
+                && failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED
+                && failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+            throw failure;
+        }
+        return failure == null;
+    }
+
+    private synchronized LockItem.Lease lease() {
+        long expires = table.now() + RowLocks.LEASE.toMillis();
+        if (held.isEmpty()) {
+            safeUntil = expires;
+        }
+        return new LockItem.Lease(expires, awaited);
     }
 
     private String nextVersion() {

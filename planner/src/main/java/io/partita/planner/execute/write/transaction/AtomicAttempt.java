@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * those that it has, and passes the others to the store one by one. Writes come from one thread.
  */
 final class AtomicAttempt extends ForwardingStore implements UndoingStore {
+    /** Lets one statement of the process at a time use more than its share of the heap. */
+    private static final Semaphore LARGE_WRITE = new Semaphore(1);
+
     private final Transactions transactions;
     private final Transaction transaction;
     private final StatementWrites writes;
@@ -37,6 +41,7 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
     private @Nullable QueryException outgrown;
     private @Nullable QueryException failure;
     private boolean hasTriedCommit;
+    private boolean isLarge;
 
     /** Takes the writes after the first rows were committed; null until then. */
     private @Nullable ItemStore parts;
@@ -107,6 +112,7 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         } else if (failure != null) {
             throw failure;
         }
+        makeRoom();
         try {
             List<WriteOutcome> kept =
                     step == null ? writes.writeUntil(requests, this::outgrows) : enforce(step, requests);
@@ -114,6 +120,19 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
         } catch (QueryException ofAll) {
             failure = ofAll;
             throw ofAll;
+        }
+    }
+
+    private void makeRoom() {
+        SessionOptions options = execution.options();
+        if (!isLarge
+                && work.extent() != Extent.PART
+                && options.work().maxWriteBytes() > options.maxIntermediateBytes()
+                && transaction.heapBytes() > options.maxIntermediateBytes() / 4
+                && LARGE_WRITE.tryAcquire()) {
+            isLarge = true;
+            transaction.limitTo(
+                    options.transactions().limit(capabilities()), options.work().maxWriteBytes());
         }
     }
 
@@ -214,6 +233,10 @@ final class AtomicAttempt extends ForwardingStore implements UndoingStore {
 
     /** Ends the locks that no commit has ended. */
     void discard() {
+        if (isLarge) {
+            isLarge = false;
+            LARGE_WRITE.release();
+        }
         transaction.discard();
     }
 

@@ -123,7 +123,10 @@ public final class AtomicStatement {
             } finally {
                 attempt.discard();
             }
-            isLost = cause.code() == QueryErrorCode.DEADLOCK || (attempt.hasTriedCommit() && isRace(cause));
+            isLost = cause.code() == QueryErrorCode.DEADLOCK
+                    || (cause.getCause() instanceof StoreException refusal
+                            && refusal.code() == ErrorCode.TRANSACTION_CONFLICT)
+                    || (attempt.hasTriedCommit() && isRace(cause));
             contention.spend(Duration.between(begin, clock.instant()));
             if (isOptimistic && attempt.hasTriedCommit() && isRefusal(cause)) {
                 isOptimistic = false;

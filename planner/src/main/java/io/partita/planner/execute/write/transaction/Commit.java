@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,7 @@ public final class Commit {
     private final @Nullable TransactionLocks locks;
     private final @Nullable TransactionSnapshot snapshot;
     private final boolean hasRequirements;
+    private @Nullable Supplier<Commit> lesser;
     private final Set<String> tables = new LinkedHashSet<>();
 
     /**
@@ -79,6 +81,12 @@ public final class Commit {
         this.hasRequirements = isRequired;
         boolean onlyReads = writes.size() == items.size() && isUnchanged;
         this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
+    }
+
+    /** Names a commit with fewer checks, for a user who may not send these. */
+    Commit ifDenied(@Nullable Supplier<Commit> other) {
+        lesser = other;
+        return this;
     }
 
     public TransactWriteRequest request() {
@@ -148,7 +156,9 @@ public final class Commit {
             }
             return consumed;
         } catch (StoreException failure) {
-            if (isOfRanges(request, failure)) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED && lesser != null) {
+                return lesser.get().send(store, pause);
+            } else if (isOfRanges(request, failure)) {
                 throw QueryException.of(
                         QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure);
             }

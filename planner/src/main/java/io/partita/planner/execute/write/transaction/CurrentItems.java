@@ -205,4 +205,10 @@ public final class CurrentItems {
         queried = Consumed.NOTHING;
         return taken;
     }
+
+    /** Whether another transaction has changed an item since this one read it. */
+    public boolean isOutdated(ItemId id) {
+        TrackedItem known = transaction.tracked(id);
+        return known != null && known.isRead() && !Objects.equals(known.before(), new StoredItems(store).take(id));
+    }
 }

@@ -116,20 +116,24 @@ public final class LockedRows {
     private List<LockedRow> lock(Demand demand) {
         long wanted = demand.items();
         boolean hasSeenAll = false;
+        long expected = 0;
         while (true) {
             long spare = 2L * (locked.size() + skipped.size()) + (plan.skipsLocked() ? SPARE_ROWS : 0);
             long window = wanted > Long.MAX_VALUE - spare ? Long.MAX_VALUE : wanted + spare;
             List<LockedRow> rows = read(new Demand(window, demand.bounded(), true));
             List<LockedRow> ready =
                     rows.stream().filter(this::isLocked).limit(wanted).toList();
-            // Rows that appear after a complete pass were written after the statement began.
-            if (ready.size() == wanted || (hasSeenAll && rows.size() < window)) {
+            // Rows that appear after a complete pass are new, unless a locked row has left its key.
+            boolean mayHaveMoved =
+                    ready.size() < expected && plan.tables().stream().anyMatch(SqlTable::isSqlTable);
+            if (ready.size() == wanted || (hasSeenAll && rows.size() < window && !mayHaveMoved)) {
                 return ready;
             }
             long missing = wanted - ready.size();
             List<LockedRow> candidates =
                     rows.stream().filter(row -> !isLocked(row)).toList();
             long gained = lock(candidates, missing);
+            expected = ready.size() + gained;
             hasSeenAll = rows.size() < window && gained < missing;
             if (hasSeenAll && gained == 0) {
                 return ready;

@@ -1,6 +1,8 @@
 package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -68,8 +70,17 @@ public final class StoredItems {
     public void fetch(String table, KeySchema schema, List<PrimaryKey> keys) {
         for (int begin = 0; begin < keys.size(); begin += BatchGetRequest.MAX_KEYS) {
             List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
-            BatchGetResponse response =
-                    store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true, snapshot));
+            BatchGetResponse response;
+            try {
+                response = store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true, snapshot));
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+                // A user without the permission for batches reads each item by itself.
+                keys.forEach(key -> peek(new ItemId(table, key)));
+                return;
+            }
             consumed = consumed.plus(response.consumed());
             Set<PrimaryKey> absent = new HashSet<>(some);
             response.unprocessed().forEach(absent::remove);

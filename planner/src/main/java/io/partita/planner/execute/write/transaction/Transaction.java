@@ -75,6 +75,7 @@ public final class Transaction {
 
     private volatile @Nullable ItemId changedItem;
     private volatile boolean isReadOnly;
+    private volatile boolean readsKeysInSnapshot;
     private volatile boolean checksRanges;
     private volatile Isolation isolation;
     private volatile TransactionLimit limit = TransactionLimit.AMAZON;
@@ -176,6 +177,15 @@ public final class Transaction {
         isReadOnly = readOnly;
     }
 
+    /** Lets a SERIALIZABLE transaction open its snapshot with its first read of any kind. */
+    public void readKeysInSnapshot() {
+        readsKeysInSnapshot = true;
+    }
+
+    private boolean opensSnapshotAtOnce() {
+        return isReadOnly || readsKeysInSnapshot;
+    }
+
     /**
      * The state that a statement shares with the transaction, or null if it has its own.
      *
@@ -196,10 +206,10 @@ public final class Transaction {
     public void checkColumns(AccessPath.Target planned, SqlCatalog catalog, Execution execution) {
         TransactionSnapshot own = snapshot;
         try {
-            // A read-only transaction is about to open its snapshot anyway.
+
             Snapshot state = own == null
                     ? null
-                    : isReadOnly
+                    : opensSnapshotAtOnce()
                             ? execution.apply(own.shared()::get)
                             : own.shared().ifOpen();
             layouts.check(planned.table(), state, catalog);
@@ -267,7 +277,10 @@ public final class Transaction {
                 discard();
                 return null;
             }
-            return new Commit(withSpareChecks().all(), tables, owner, snapshot, token, store.capabilities());
+            Function<TrackedItems, Commit> commit =
+                    all -> new Commit(all.all(), tables, owner, snapshot, token, store.capabilities());
+            return commit.apply(withSpareChecks())
+                    .ifDenied(takesStatements && !spareChecks.isEmpty() ? () -> commit.apply(items) : null);
         } catch (RuntimeException failure) {
             discard();
             throw failure;
@@ -456,7 +469,7 @@ public final class Transaction {
     @Nullable
     Snapshot snapshotOfKeys() {
         TransactionSnapshot own = snapshot;
-        return own != null && checksReads() && (isCompared || (isReadOnly && !ended)) ? open(own) : null;
+        return own != null && checksReads() && (isCompared || (opensSnapshotAtOnce() && !ended)) ? open(own) : null;
     }
 
     /**

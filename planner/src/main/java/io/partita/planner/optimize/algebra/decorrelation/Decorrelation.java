@@ -5,12 +5,14 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelHomogeneousShuttle;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.sql2rel.TopDownGeneralDecorrelator;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -25,6 +27,8 @@ public final class Decorrelation extends RelHomogeneousShuttle {
      * subqueries are executed row by row.
      */
     private static final int MOST_NODES = 400;
+
+    private static final Set<String> ANY_ORDER = Set.of("COUNT", "SUM", "AVG", "MIN", "MAX", "SINGLE_VALUE");
 
     private final RelBuilder builder;
 
@@ -86,6 +90,9 @@ public final class Decorrelation extends RelHomogeneousShuttle {
         } else if (has(rebuilt.getInput(0), ComputedRel.class::isInstance)) {
             throw new QueryException(
                     QueryErrorCode.NOT_SUPPORTED_YET, "a join would compute the rows around a subquery twice");
+        } else if (has(rebuilt.getInput(1), Decorrelation::reliesOnOrder)) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED_YET, "a join would lose the order of a derived table");
         } else if (size(rebuilt) > MOST_NODES) {
             throw tooLarge();
         }
@@ -108,5 +115,21 @@ public final class Decorrelation extends RelHomogeneousShuttle {
         return node instanceof Aggregate aggregate
                 && aggregate.getGroupCount() > 0
                 && aggregate.getGroupSets().stream().anyMatch(ImmutableBitSet::isEmpty);
+    }
+
+    /** Whether a node aggregates or limits rows that a derived table has sorted. */
+    private static boolean reliesOnOrder(RelNode node) {
+        return ((node instanceof Aggregate groups
+                                && groups.getAggCallList().stream()
+                                        .anyMatch(call -> !call.getArgList().isEmpty()
+                                                && !ANY_ORDER.contains(
+                                                        call.getAggregation().getName())))
+                        || (node instanceof Sort limit && !sorts(limit)))
+                && has(node.getInput(0), Decorrelation::sorts);
+    }
+
+    private static boolean sorts(RelNode node) {
+        return node instanceof Sort sort
+                && !sort.getCollation().getFieldCollations().isEmpty();
     }
 }

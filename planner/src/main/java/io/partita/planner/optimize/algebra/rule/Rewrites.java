@@ -13,6 +13,7 @@ import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.metadata.RelMetadataQueryBase;
 import org.apache.calcite.rel.rules.CoreRules;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.sql2rel.RelFieldTrimmer;
@@ -78,6 +79,9 @@ public final class Rewrites {
 
     public static RelOptCluster cluster() {
         RelOptCluster cluster = RelOptCluster.create(new HepPlanner(SUBQUERIES), new RexBuilder(Types.FACTORY));
+
+        // Calcite has left its provider in a thread-local, which would keep the driver's class loader alive.
+        RelMetadataQueryBase.THREAD_PROVIDERS.remove();
         cluster.setMetadataQuerySupplier(PlannerMetadata::query);
         return cluster;
     }

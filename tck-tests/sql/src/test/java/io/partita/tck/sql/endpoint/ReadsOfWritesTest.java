@@ -3,9 +3,12 @@ package io.partita.tck.sql.endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +58,27 @@ final class ReadsOfWritesTest extends DoctoredDatabase {
         try (Statement statement = lagging().createStatement()) {
             assertThat(statement.executeUpdate("DELETE FROM things WHERE owner = 'ann'"))
                     .isZero();
+            assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P13");
+        }
+    }
+
+    @Test
+    void aStrongReadFindsAUniqueValueByItsGuardAndWarnsOfAnotherIndex() throws SQLException {
+        Connection connection = lagging();
+        for (String table : List.of("things", "nothing")) {
+            run(connection, "ALTER TABLE " + table + " ADD CONSTRAINT one_b UNIQUE (b)");
+        }
+        connection.unwrap(PartitaConnection.class).setProperty(ConnectionProperty.CONSISTENT_READS, "true");
+        assertThat(run(connection, "SELECT id FROM things WHERE b = 1")).hasSize(1);
+        assertThat(run(connection, "SELECT COUNT(*) FROM things WHERE b = 1 HAVING COUNT(*) = 1"))
+                .hasSize(1);
+        assertThat(run(connection, "SELECT id FROM things WHERE b = 1 AND owner <> 'ann'"))
+                .isEmpty();
+        try (Statement statement = connection.createStatement()) {
+            assertThat(statement
+                            .executeQuery("SELECT id FROM things WHERE owner = 'ann'")
+                            .next())
+                    .isFalse();
             assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P13");
         }
     }

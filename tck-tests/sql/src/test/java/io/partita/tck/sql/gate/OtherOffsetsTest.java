@@ -45,14 +45,11 @@ class OtherOffsetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "TIMESTAMP, 11:30:00+02:00, true",
-        "TIMESTAMPTZ, 04:30:00.000-05, true",
-        "TIMESTAMPTZ, 09:30:00+00:00, false"
-    })
-    void aRangeWarnsUntilTheTimeIsWrittenAgain(String type, String time, boolean warns) throws SQLException {
+    @CsvSource({"TIMESTAMP, 11:30:00+02:00", "TIMESTAMPTZ, 04:30:00.000-05", "TIMESTAMPTZ, 09:30:00+00:00"})
+    void aRangeFindsATimeWithAnOffset(String type, String time) throws SQLException {
         load(type, "", time);
-        assertThat(warns()).isEqualTo(warns);
+        assertThat(clients.sql(ALL)).isEqualTo("1 2 3");
+        assertThat(clients.sql(NARROW)).isEqualTo("2");
         assertThat(clients.sql(NARROW.replace("SELECT", "SELECT /*+ NO_INDEX(events) */")))
                 .isEqualTo("2");
 

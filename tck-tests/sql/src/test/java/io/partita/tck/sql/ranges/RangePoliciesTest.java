@@ -103,7 +103,7 @@ class RangePoliciesTest {
             1 3   | SELECT id FROM staff WHERE id = 1 OR age = 20 ORDER BY id
             2     | SELECT COUNT(*) FROM staff WHERE age = 20 OR pay = 8
             3     | SELECT id FROM partly WHERE age < 25
-            28000 | SELECT id FROM staff WHERE pay > 7
+            2 3   | SELECT id FROM staff WHERE pay > 7 ORDER BY id + 0
             28000 | SELECT id FROM staff.by_age
             28000 | SELECT * FROM partly WHERE age < 25
             28000 | SELECT id FROM partly ORDER BY pay LIMIT 1

@@ -1,0 +1,97 @@
+package io.partita.engine.api.gate;
+
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What clients of the protocol have written into the timestamps of a table's keys and indexes, from the harmless to the worst. The store finds and
+ * sorts keys by their text, so the planner has to know. The gate records it in an option of the schema record, before the write.
+ */
+public enum ForeignTimes {
+    NONE,
+    /** A SQL table has spellings that sort with their time, but that SQL does not write. */
+    RESPELT,
+    /** Some texts sort minutes or hours away from their time. */
+    MISPLACED;
+
+    private static final String OPTION = "partita.foreign_times";
+    private static final int DATE = "2024-05-01".length();
+    private static final int MINUTE = "2024-05-01T09:30".length();
+    private static final Pattern OF_SQL = Pattern.compile(".{19}(\\.\\d{3}Z|\\.\\d*[1-9]|\\.\\d{3,}[1-9]Z)?");
+
+    public static ForeignTimes of(TableDefinition table) {
+        String mark = table.tags().get(OPTION);
+        return mark == null ? NONE : mark.equals(RESPELT.name()) ? RESPELT : MISPLACED;
+    }
+
+    public TableSchema markIn(TableSchema schema) {
+        Map<String, String> options = new HashMap<>(schema.options());
+        options.put(OPTION, name());
+        return schema.withOptions(options);
+    }
+
+    /** Returns what a table has after a write. */
+    public static ForeignTimes after(WriteRequest write, TableDefinition table) {
+        ForeignTimes worst = of(table);
+        for (ColumnDefinition column : table.columns()) {
+            if (isTimestamp(column)
+                    && written(write, column.name()) instanceof AttributeValue.StringValue time
+                    && time.value().length() >= MINUTE
+                    && (table.key().contains(column.name())
+                            || table.indexes().stream()
+                                    .anyMatch(index -> index.key().contains(column.name())))) {
+                worst = Collections.max(
+                        List.of(worst, ofText(time.value(), column, table.tags().containsKey("partita.kind"))));
+            }
+        }
+        return worst;
+    }
+
+    private static ForeignTimes ofText(String time, ColumnDefinition column, boolean isOfSqlTable) {
+        boolean isInstant = time.endsWith("Z") || time.endsWith("+00:00");
+        boolean hasBlank = time.charAt(DATE) == ' ';
+        boolean wantsInstant =
+                column.typeName().startsWith("TIMESTAMPTZ") || column.typeName().contains("WITH TIME");
+        if (hasOffset(time) || (isInstant ? hasBlank || time.startsWith("Z", MINUTE) : isOfSqlTable && wantsInstant)) {
+            return MISPLACED;
+        }
+        return isOfSqlTable && !OF_SQL.matcher(time).matches() ? RESPELT : NONE;
+    }
+
+    private static boolean isTimestamp(ColumnDefinition column) {
+        return column.typeName().startsWith("TIMESTAMP") || column.typeName().startsWith("DATETIME");
+    }
+
+    private static @Nullable AttributeValue written(WriteRequest write, String attribute) {
+        if (write instanceof WriteRequest.UpdateItem update) {
+            for (Update.Action action : update.update().actions()) {
+                if (action instanceof Update.SetTo set
+                        && set.path().attribute().equals(attribute)
+                        && set.value() instanceof Update.Constant constant) {
+                    return constant.value();
+                }
+            }
+        }
+        return write instanceof WriteRequest.Put put ? put.item().get(attribute) : null;
+    }
+
+    /** Whether a timestamp has an offset other than that of UTC. */
+    public static boolean hasOffset(String text) {
+        for (int at = MINUTE; at < text.length(); at++) {
+            if (text.charAt(at) == '+' || text.charAt(at) == '-') {
+                return text.chars().skip(at).anyMatch(digit -> digit >= '1' && digit <= '9');
+            }
+        }
+        return false;
+    }
+}

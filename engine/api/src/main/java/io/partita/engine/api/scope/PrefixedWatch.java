@@ -1,0 +1,38 @@
+package io.partita.engine.api.scope;
+
+import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.TableDefinition;
+import java.util.List;
+
+/** A watch that takes the names of tables without their prefix. */
+record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogWatch {
+    @Override
+    public long version() {
+        return watch.version();
+    }
+
+    @Override
+    public Object stateOf(String table) {
+        return watch.stateOf(prefix.stored(table));
+    }
+
+    @Override
+    public boolean isInProcess() {
+        return watch.isInProcess();
+    }
+
+    @Override
+    public List<TableDefinition> tables() {
+        return watch.tables();
+    }
+
+    @Override
+    public void awaitPublished() {
+        watch.awaitPublished();
+    }
+
+    @Override
+    public void publish() {
+        watch.publish();
+    }
+}

@@ -1,0 +1,37 @@
+package io.partita.engine.api.table;
+
+import java.util.List;
+
+/** Shows a client that caches definitions when the engine's catalog has changed. Safe for any number of threads. */
+@FunctionalInterface
+public interface CatalogWatch {
+    /** Carries {@link #version} in the answers of a Partita server to its driver. */
+    String HEADER = "x-partita-catalog";
+
+    /** The watch of a store that reports no changes. */
+    CatalogWatch NONE = () -> 0;
+
+    /** Returns a number that rises with each change of a table, view or type, or 0 if none is known. It does not block. */
+    long version();
+
+    /** Returns a value that changes with the definition of a table, and with the items of a table of views or types. */
+    default Object stateOf(String table) {
+        return version();
+    }
+
+    /** Whether the engine runs in this process. Otherwise the version is only as recent as the last answer of a server. */
+    default boolean isInProcess() {
+        return false;
+    }
+
+    /** Returns the definitions that an engine in this process knows, under their stored names. It does not block. */
+    default List<TableDefinition> tables() {
+        return List.of();
+    }
+
+    /** Waits until this node has all changes that were {@linkplain #publish published}. It usually has them already. */
+    default void awaitPublished() {}
+
+    /** Waits until no other node of the cluster can miss the changes that this node knows. */
+    default void publish() {}
+}

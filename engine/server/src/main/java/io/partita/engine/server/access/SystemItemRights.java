@@ -1,0 +1,124 @@
+package io.partita.engine.server.access;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.server.call.Permission;
+import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.error.ErrorType;
+import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.ConditionKey;
+import io.partita.engine.server.policy.Grant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Derives the rights on a sequence or on the lock of a row from the rights on its table. Safe for many threads. */
+final class SystemItemRights {
+    private static final String SEQUENCES = SystemTable.SEQUENCES.tableName();
+    private static final String LOCKS = SystemTable.ROW_LOCKS.tableName();
+    private static final List<Action> WRITES = List.of(Action.PUT_ITEM, Action.UPDATE_ITEM, Action.DELETE_ITEM);
+    private static final List<Action> DEFINITIONS =
+            List.of(Action.CREATE_TABLE, Action.TAG_RESOURCE, Action.DELETE_TABLE);
+    private static final Set<Action> OTHER_WRITES =
+            Set.of(Action.BATCH_WRITE_ITEM, Action.PARTIQL_INSERT, Action.PARTIQL_UPDATE, Action.PARTIQL_DELETE);
+
+    private final ItemStore store;
+    private final Resources resources;
+    private final SequenceOwners sequences;
+
+    /** What the table of an item says about a write of the item, from the least to the most. */
+    private enum Right {
+        DENIED,
+        BY_POLICY,
+        GIVEN
+    }
+
+    SystemItemRights(ItemStore store, Resources resources) {
+        this.store = store;
+        this.resources = resources;
+        this.sequences = new SequenceOwners(store.catalogWatch());
+    }
+
+    /** Checks an access to any resource. Unless it is one of the two system tables, the policies alone decide. */
+    void check(Access access, Permission own) {
+        boolean isSystemTable =
+                access.resource().endsWith(SEQUENCES) || access.resource().endsWith(LOCKS);
+        String table = isSystemTable && own.ofUser() != null ? resources.tableOf(access.resource()) : null;
+        Right right = table == null || table.contains("/") ? Right.BY_POLICY : right(access, table, own);
+        if (right != Right.GIVEN || own.denies(access)) {
+            own.check(access);
+        }
+        if (right == Right.DENIED && access.action() != Action.GET_ITEM) {
+            throw new ServiceException(
+                    ErrorType.ACCESS_DENIED, RefusalTexts.ITEM_OF_OTHER_TABLE + ", in resource: " + access.resource());
+        }
+    }
+
+    private Right right(Access access, String table, Permission own) {
+        Action action = access.action();
+        if (action == Action.DESCRIBE_TABLE) {
+            // A driver asks for the key of the table before it uses an item.
+            return WRITES.stream().anyMatch(Objects.requireNonNull(own.ofUser())::allowsSomewhere)
+                    ? Right.GIVEN
+                    : Right.BY_POLICY;
+        } else if (action != Action.GET_ITEM && !WRITES.contains(action) && !OTHER_WRITES.contains(action)) {
+            return Right.BY_POLICY;
+        }
+        boolean isLock = table.endsWith(LOCKS);
+        if (isLock && store.knownDefinition(table) == null) {
+            // Without the table, the key of an item is unknown. The driver creates it after this answer.
+            throw new ServiceException(ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found");
+        }
+        String prefix = table.substring(0, table.length() - (isLock ? LOCKS : SEQUENCES).length());
+        return Objects.requireNonNullElse(access.values(ConditionKey.LEADING_KEYS), List.<String>of()).stream()
+                .map(key -> isLock ? ofLock(prefix, key, own) : ofSequence(prefix, key, own))
+                .min(Comparator.naturalOrder())
+                .orElse(Right.BY_POLICY);
+    }
+
+    /** The id of a lock has only a digest of its key, so a user of some rows could lock the others too. */
+    private Right ofLock(String prefix, String id, Permission own) {
+        String table = prefix + id.substring(0, Math.max(0, id.indexOf('/')));
+        return table.endsWith(LOCKS) || store.knownDefinition(table) == null ? Right.BY_POLICY : ofTable(table, own);
+    }
+
+    /** A schema record can claim any sequence, so a claim gives a right only if the sequence bears the name of the table. */
+    private Right ofSequence(String prefix, String name, Permission own) {
+        List<SequenceOwners.Use> uses = sequences.of(prefix, name);
+        List<String> owners = uses.stream()
+                .filter(SequenceOwners.Use::isOwner)
+                .map(SequenceOwners.Use::table)
+                .toList();
+        if (owners.isEmpty()) {
+            return Right.BY_POLICY;
+        } else if (owners.stream().allMatch(table -> ofTable(table, own) == Right.GIVEN)
+                && owners.stream()
+                        .anyMatch(
+                                table -> (prefix + name).regionMatches(true, 0, table + "_", 0, table.length() + 1))) {
+            return Right.GIVEN;
+        }
+        return uses.stream().allMatch(use -> ofTable(use.table(), own) == Right.DENIED)
+                ? Right.DENIED
+                : Right.BY_POLICY;
+    }
+
+    private Right ofTable(String table, Permission own) {
+        Function<Action, Grant> grant =
+                action -> own.grant(GuardPermission.asDriver(action, resources.table(table), null));
+        if (WRITES.stream().map(grant).anyMatch(Grant.ALL_ITEMS::equals)) {
+            return Right.GIVEN;
+        }
+        boolean mayChange = Stream.of(WRITES, OTHER_WRITES, DEFINITIONS)
+                .flatMap(Collection::stream)
+                .anyMatch(action ->
+                        grant.apply(action) != Grant.NO_ITEMS || own.allows(Access.of(action, resources.table(table))));
+        return mayChange ? Right.BY_POLICY : Right.DENIED;
+    }
+}

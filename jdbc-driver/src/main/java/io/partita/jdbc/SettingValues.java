@@ -1,0 +1,104 @@
+package io.partita.jdbc;
+
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What SET has said on one connection, and how transactions and savepoints take it back. Safe to share between threads. */
+final class SettingValues {
+    private static final Execution.Warning NOT_UNDONE = Execution.Warning.ofEdition("a rollback undoes SET");
+
+    private final Map<String, String> atStart = new HashMap<>();
+    private Consumer<Map<String, String>> listener = values -> {};
+    private volatile State state = new State(Map.of(), Map.of());
+    private @Nullable State beforeTransaction;
+    private volatile boolean hasOutlastedRollback;
+
+    /**
+     * Values by the names of their settings.
+     *
+     * @param lasting those that hold after a commit
+     * @param current those that hold now, with the values of SET LOCAL
+     */
+    record State(Map<String, String> lasting, Map<String, String> current) {}
+
+    /** Names the listener that gets the current values after each change. */
+    synchronized void onChange(Consumer<Map<String, String>> newListener) {
+        listener = newListener;
+    }
+
+    State state() {
+        return state;
+    }
+
+    /** Sets the value to which RESET returns. */
+    synchronized void startWith(String name, String value) {
+        atStart.put(name, value);
+    }
+
+    /** @param given null for the value at the start */
+    synchronized void set(String name, @Nullable String given, boolean isLocal, boolean isInTransaction) {
+        if (isInTransaction && beforeTransaction == null) {
+            beforeTransaction = state;
+        }
+        String value = given == null ? atStart.get(name) : given;
+        become(new State(
+                isLocal ? state.lasting() : with(state.lasting(), name, value), with(state.current(), name, value)));
+    }
+
+    private static Map<String, String> with(Map<String, String> values, String name, @Nullable String value) {
+        Map<String, String> changed = new HashMap<>(values);
+        changed.compute(name, (same, old) -> value);
+        return Map.copyOf(changed);
+    }
+
+    synchronized void endTransaction(boolean commits, SessionOptions options) {
+        if (beforeTransaction != null) {
+            if (!commits) {
+                restore(beforeTransaction, options);
+            }
+            beforeTransaction = null;
+            become(new State(state.lasting(), state.lasting()));
+        }
+    }
+
+    /** Takes back as much of what was set after a savepoint as the dialect and the edition say. */
+    synchronized void restore(State saved, SessionOptions options) {
+        if (options.has(Meaning.TRANSACTIONAL_SETTINGS)) {
+            become(saved);
+        } else if (options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS)) {
+            Map<String, String> current = saved.current();
+            for (String name : Stream.of(saved, state)
+                    .flatMap(each -> each.lasting().keySet().stream())
+                    .toList()) {
+                if (!Objects.equals(saved.lasting().get(name), state.lasting().get(name))) {
+                    current = with(current, name, state.lasting().get(name));
+                    hasOutlastedRollback = true;
+                }
+            }
+            become(new State(state.lasting(), current));
+        }
+    }
+
+    /** Warns if a value has outlasted a rollback that would undo it in the next edition. */
+    void warnOfRollback(Execution execution) {
+        if (hasOutlastedRollback) {
+            hasOutlastedRollback = false;
+            execution.warn(NOT_UNDONE);
+        }
+    }
+
+    private void become(State next) {
+        boolean differs = !next.current().equals(state.current());
+        state = next;
+        if (differs) {
+            listener.accept(next.current());
+        }
+    }
+}

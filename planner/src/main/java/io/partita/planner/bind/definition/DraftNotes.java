@@ -1,0 +1,108 @@
+package io.partita.planner.bind.definition;
+
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.constraint.CatalogNotes;
+import io.partita.planner.model.session.Meaning;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the {@link CatalogNotes} of a draft. A client that cannot store rules goes without them. */
+final class DraftNotes {
+    /** The manual of edition 1 names another type for every other alias. */
+    private static final Set<String> IN_EVERY_EDITION = Set.of("INET", "CIDR", "MACADDR", "XML", "CITEXT");
+
+    private final TableDraft draft;
+    private final Map<String, List<String>> orders;
+    private final Map<String, String> methods;
+    private final Map<String, String> comments;
+
+    DraftNotes(TableDraft draft, CatalogNotes before) {
+        this.draft = draft;
+        this.orders = new HashMap<>(before.orders());
+        this.methods = new HashMap<>(before.methods());
+        this.comments = new HashMap<>(before.comments());
+    }
+
+    private boolean keepsAll() {
+        return draft.binding.has(Meaning.DECLARATIONS_AS_WRITTEN);
+    }
+
+    /** Notes the type of a column, after its identity was added. */
+    void type(TableDraft.Slot slot, TypeName type) {
+        TypeName single = type.element().orElse(type);
+        String alias = single.alias().orElse(null);
+        slot.alias = null;
+        if (alias == null || !(keepsAll() || IN_EVERY_EDITION.contains(alias))) {
+            return;
+        } else if (!alias.contains("SERIAL")) {
+            slot.alias = draft.keepsRules() ? alias : null;
+        } else if (slot.definition.byDefault() instanceof ColumnDefault.Identity) {
+            draft.options.put(TableTraits.SERIAL_TAG, "true");
+        }
+        if (IN_EVERY_EDITION.contains(alias) && single.name().equals("TEXT")) {
+            ResolvedType.warnOfText(alias, draft.binding);
+        }
+    }
+
+    void index(String name, Statement.IndexDeclaration index) {
+        String stored = TableKeys.indexName(name);
+        orders.remove(stored);
+        methods.remove(stored);
+        if (keepsAll()
+                && index.columns().stream().anyMatch(column -> column.order().isPresent())
+                && draft.keepsRules()) {
+            orders.put(
+                    stored,
+                    index.columns().stream()
+                            .map(column -> column.order().orElse(""))
+                            .toList());
+        }
+        if (keepsAll() && draft.idleIndexes.containsKey(name)) {
+            methods.put(stored, index.method().map(Enum::name).orElse("BTREE"));
+        }
+    }
+
+    void comment(String constraint, @Nullable String text) {
+        comments.compute(TableKeys.indexName(constraint), (name, old) -> text);
+    }
+
+    /** Follows an index or a constraint to its new name. */
+    void rename(String name, String newName) {
+        Stream.of(orders, methods, comments)
+                .forEach(notes -> move(notes, TableKeys.indexName(name), TableKeys.indexName(newName)));
+    }
+
+    private static <T> void move(Map<String, T> notes, String name, String newName) {
+        T note = notes.remove(name);
+        notes.compute(newName, (same, old) -> note);
+    }
+
+    /** Returns the notes on the parts that the draft still has. */
+    CatalogNotes result() {
+        return new CatalogNotes(
+                draft.columns.stream()
+                        .filter(slot -> slot.alias != null)
+                        .collect(Collectors.toMap(TableDraft.Slot::name, slot -> slot.alias)),
+                current(orders),
+                current(methods),
+                current(comments));
+    }
+
+    private <T> Map<String, T> current(Map<String, T> notes) {
+        return Stream.concat(draft.partNames().stream(), Stream.of(draft.keyName()))
+                .map(TableKeys::indexName)
+                .filter(notes::containsKey)
+                .distinct()
+                .collect(Collectors.toMap(name -> name, notes::get));
+    }
+}

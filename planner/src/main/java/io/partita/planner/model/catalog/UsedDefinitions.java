@@ -1,0 +1,125 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.UserType;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The tables, views and types that a plan rests on. The binder fills it, and afterwards any thread may read it. */
+public final class UsedDefinitions {
+    private final SqlCatalog catalog;
+    private final Map<String, SqlTable> tables = new HashMap<>();
+    private final Map<String, View> views = new HashMap<>();
+    private final Map<String, UserType> types = new HashMap<>();
+
+    public UsedDefinitions(SqlCatalog catalog) {
+        this.catalog = catalog;
+    }
+
+    public void add(SqlTable table) {
+        tables.put(table.name(), table);
+    }
+
+    public void add(View view) {
+        views.put(view.name(), view);
+    }
+
+    public void add(UserType type) {
+        types.put(type.name(), type);
+    }
+
+    /** Asks an endpoint for all of them again. The version of the catalog changes if one differs. */
+    public void refresh() {
+        if (!catalog.cache().watch().isInProcess()) {
+            tables.values().forEach(catalog.cache()::forgetIfChanged);
+            refreshViewsAndTypes();
+        }
+    }
+
+    /** Asks an endpoint for the views and types, whose versions no write carries. */
+    public void refreshViewsAndTypes() {
+        if (!views.isEmpty() && !catalog.cache().watch().isInProcess()) {
+            catalog.views();
+        }
+        if (!types.isEmpty() && !catalog.cache().watch().isInProcess()) {
+            catalog.types().refresh();
+        }
+    }
+
+    /** Checks the schema versions of the tables at an endpoint that leaves this to its clients. A recent check costs no request. */
+    void checkVersions() {
+        for (SqlTable table : tables.values()) {
+            try {
+                if (!table.fence().delay().isZero()) {
+                    catalog.latest(table).fence().check();
+                }
+            } catch (StoreException failure) {
+                if (!failure.isSchemaChanged()) {
+                    throw QueryException.of(failure);
+                }
+                catalog.invalidate(table.name());
+            }
+        }
+    }
+
+    /** Returns the name of a definition by which a new plan could give another result. */
+    Optional<String> findChanged() {
+        return findRewritten()
+                .or(() -> find(
+                        tables,
+                        table -> !catalog.table(table.name())
+                                .definition()
+                                .columns()
+                                .equals(table.definition().columns())))
+                .or(() -> find(
+                        views,
+                        view -> !(RelationLookup.find(exactly(view.name()), catalog) instanceof View now
+                                && now.statement().equals(view.statement()))))
+                .or(() -> find(types, type -> !type.equals(catalog.types().find(exactly(type.name())))));
+    }
+
+    /** Returns the name of a table whose rows the plan would misread. */
+    Optional<String> findRewritten() {
+        return find(tables, table -> !keepsRows(table, catalog.cache().find(table.name())));
+    }
+
+    private static boolean keepsRows(SqlTable planned, @Nullable SqlTable now) {
+        if (now == null || now.isFilling()) {
+            return false;
+        }
+        PendingChange change = now.rules().change();
+        boolean isRewriting = change != null && change.steps().hidesRows();
+        List<ColumnDefinition> before = planned.definition().columns();
+        List<ColumnDefinition> after = isRewriting
+                ? change.steps().schema().columns()
+                : now.definition().columns();
+        return (!isRewriting || change.steps().staged().isEmpty())
+                && now.description().created().equals(planned.description().created())
+                && after.size() >= before.size()
+                && IntStream.range(0, before.size())
+                        .allMatch(i -> before.get(i).name().equals(after.get(i).name())
+                                && Objects.equals(
+                                        before.get(i).typeName(), after.get(i).typeName()));
+    }
+
+    private static <T> Optional<String> find(Map<String, T> definitions, Predicate<T> differs) {
+        return definitions.keySet().stream()
+                .filter(name -> differs.test(definitions.get(name)))
+                .findFirst();
+    }
+
+    private static Identifier exactly(String name) {
+        return new Identifier(name, true, Position.NONE);
+    }
+}

@@ -1,0 +1,42 @@
+package io.partita.planner.model.constraint;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Words of a table's definition that change no result. Tools compare the catalog with their model, and drop what differs, so the catalog reports them.
+ *
+ * @param aliases by column, the declared type for which another one stands in
+ * @param orders by index, the direction of each part as SQL text; empty for the default
+ * @param methods by index, the method of each one that is not built
+ * @param comments by constraint
+ */
+public record CatalogNotes(
+        Map<String, String> aliases,
+        Map<String, List<String>> orders,
+        Map<String, String> methods,
+        Map<String, String> comments) {
+    public static final CatalogNotes NONE = new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of());
+
+    public CatalogNotes {
+        aliases = Map.copyOf(aliases);
+        orders = Map.copyOf(orders);
+        methods = Map.copyOf(methods);
+        comments = Map.copyOf(comments);
+    }
+
+    /** Returns the direction of a part of an index. */
+    public String order(String index, int place) {
+        List<String> all = orders.getOrDefault(index, List.of());
+        return place < all.size() ? all.get(place) : "";
+    }
+
+    /** Returns the parts of an index with their directions, in parentheses. */
+    public String partList(String index, List<String> parts) {
+        return IntStream.range(0, parts.size())
+                .mapToObj(place -> (parts.get(place) + " " + order(index, place)).strip())
+                .collect(Collectors.joining(", ", "(", ")"));
+    }
+}

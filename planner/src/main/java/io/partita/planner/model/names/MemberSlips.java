@@ -1,0 +1,103 @@
+package io.partita.planner.model.names;
+
+import io.partita.engine.api.expression.Path;
+import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.catalog.MemberNames;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableSamples;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.SqlType;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The names within maps that one statement has likely misspelt. Edition 1 only warns of them, and takes no sample for that. For one thread. */
+final class MemberSlips {
+    private static final int MOST_CHECKED = 100;
+
+    private final TableSamples samples;
+    private final SessionOptions options;
+    private final List<UnsampledName> slips = new ArrayList<>();
+    private final Map<String, SqlTable> tables = new LinkedHashMap<>();
+    private int checked;
+
+    MemberSlips(TableSamples samples, SessionOptions options) {
+        this.samples = samples;
+        this.options = options;
+    }
+
+    private boolean isEnforced() {
+        return options.has(Meaning.CHECKED_MEMBER_NAMES);
+    }
+
+    /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
+    void check(SqlTable table, Path path, PathExpression written, UnsampledName.Use use) {
+        if (!options.dialect().isSql()
+                || table.column(path.attribute())
+                        .filter(column -> column.type() == SqlType.JSON)
+                        .isPresent()
+                || ++checked > MOST_CHECKED) {
+            return;
+        }
+        if (isEnforced()) {
+            samples.recent(table, false);
+        }
+        MemberNames seen = samples.memberNames(table).within(path.attribute());
+        for (int place = 0; place < path.steps().size(); place++) {
+            if (path.steps().get(place) instanceof Path.Name step) {
+                List<String> known = seen.names();
+                Optional<String> intended =
+                        known.contains(step.name()) ? Optional.empty() : Misspellings.intended(step.name(), known);
+                if (intended.isPresent()) {
+                    tables.put(table.name(), table);
+                    slips.add(new UnsampledName(
+                            new Identifier(step.name(), false, written.position()),
+                            new Path(path.attribute(), path.steps().subList(0, place + 1)),
+                            List.of(table.name()),
+                            use,
+                            intended.get(),
+                            true,
+                            false,
+                            false));
+                }
+                seen = seen.within(step.name());
+            }
+        }
+    }
+
+    /** Records that the path that was checked last is tested for existence, if it begins with this name. */
+    void tested(String attribute) {
+        int last = slips.size() - 1;
+        if (last >= 0 && slips.get(last).path().attribute().equalsIgnoreCase(attribute)) {
+            Path path = slips.get(last).path();
+            slips.replaceAll(slip -> slip.path().equals(path) ? slip.tested() : slip);
+        }
+    }
+
+    /** The tables whose next sample may show that a name is right. */
+    Collection<SqlTable> tables() {
+        return isEnforced() ? tables.values() : List.of();
+    }
+
+    /** The names to look for in the items that the statement reads. */
+    Stream<UnsampledName> checked() {
+        return isEnforced() ? slips.stream() : Stream.empty();
+    }
+
+    List<Execution.Warning> warnings() {
+        return isEnforced() || slips.isEmpty()
+                ? List.of()
+                : Stream.concat(
+                                slips.stream().map(slip -> slip.tested().warning()),
+                                Stream.of(Execution.Warning.ofEdition(
+                                        "a write that reads a likely typo within a map is refused")))
+                        .toList();
+    }
+}
