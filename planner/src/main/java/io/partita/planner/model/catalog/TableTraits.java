@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
@@ -13,7 +14,7 @@ import java.util.Map;
  * because older drivers print such tags in SHOW CREATE TABLE as options that they cannot read back.
  */
 public final class TableTraits {
-    public static final String KIND_TAG = "partita.kind";
+    public static final String KIND_TAG = ForeignTimes.KIND_OPTION;
     public static final String SQL = "sql";
 
     public static final String COLUMNS_TAG = "partita.columns";
@@ -41,7 +42,7 @@ public final class TableTraits {
     public static final String FILLING_TAG = "partita.filling";
 
     /** Marks a SQL table whose TIMESTAMPTZ columns hold only instants. Release 0.3.0 also stored local times in them. */
-    public static final String INSTANTS_TAG = "partita.instants";
+    public static final String INSTANTS_TAG = ForeignTimes.INSTANTS_OPTION;
 
     /** Marks a table after DISABLE TRIGGER ALL. */
     public static final String UNCHECKED_TAG = "partita.triggers_disabled";

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public enum ForeignTimes {
     /** Some texts sort minutes or hours away from their time. */
     MISPLACED;
 
+    public static final String KIND_OPTION = "partita.kind";
+    public static final String INSTANTS_OPTION = "partita.instants";
+
     private static final String OPTION = "partita.foreign_times";
     private static final int DATE = "2024-05-01".length();
     private static final int MINUTE = "2024-05-01T09:30".length();
@@ -36,36 +40,48 @@ public enum ForeignTimes {
 
     public TableSchema markIn(TableSchema schema) {
         Map<String, String> options = new HashMap<>(schema.options());
-        options.put(OPTION, name());
+        options.compute(OPTION, (option, old) -> this == NONE ? null : name());
         return schema.withOptions(options);
     }
 
     /** Returns what a table has after a write. */
     public static ForeignTimes after(WriteRequest write, TableDefinition table) {
-        ForeignTimes worst = of(table);
+        return of(table).with(attribute -> written(write, attribute), table);
+    }
+
+    /** Returns the worse of this and of what the attributes of an item have. */
+    public ForeignTimes with(Function<String, @Nullable AttributeValue> item, TableDefinition table) {
+        ForeignTimes worst = this;
         for (ColumnDefinition column : table.columns()) {
-            if (isTimestamp(column)
-                    && written(write, column.name()) instanceof AttributeValue.StringValue time
-                    && time.value().length() >= MINUTE
-                    && (table.key().contains(column.name())
-                            || table.indexes().stream()
-                                    .anyMatch(index -> index.key().contains(column.name())))) {
-                worst = Collections.max(
-                        List.of(worst, ofText(time.value(), column, table.tags().containsKey("partita.kind"))));
+            if (isWatched(column, table)
+                    && item.apply(column.name()) instanceof AttributeValue.StringValue time
+                    && time.value().length() >= MINUTE) {
+                worst = Collections.max(List.of(worst, ofText(time.value(), column, table)));
             }
         }
         return worst;
     }
 
-    private static ForeignTimes ofText(String time, ColumnDefinition column, boolean isOfSqlTable) {
+    /** Whether a column is a timestamp in a key. */
+    public static boolean isWatched(ColumnDefinition column, TableDefinition table) {
+        return isTimestamp(column)
+                && (table.key().contains(column.name())
+                        || table.indexes().stream()
+                                .anyMatch(index -> index.key().contains(column.name())));
+    }
+
+    private static ForeignTimes ofText(String time, ColumnDefinition column, TableDefinition table) {
         boolean isInstant = time.endsWith("Z") || time.endsWith("+00:00");
         boolean hasBlank = time.charAt(DATE) == ' ';
         boolean wantsInstant =
                 column.typeName().startsWith("TIMESTAMPTZ") || column.typeName().contains("WITH TIME");
-        if (hasOffset(time) || (isInstant ? hasBlank || time.startsWith("Z", MINUTE) : isOfSqlTable && wantsInstant)) {
+        if (hasOffset(time)
+                || (isInstant
+                        ? hasBlank || time.startsWith("Z", MINUTE)
+                        : wantsInstant && table.tags().containsKey(INSTANTS_OPTION))) {
             return MISPLACED;
         }
-        return isOfSqlTable && !OF_SQL.matcher(time).matches() ? RESPELT : NONE;
+        return table.tags().containsKey(KIND_OPTION) && !OF_SQL.matcher(time).matches() ? RESPELT : NONE;
     }
 
     private static boolean isTimestamp(ColumnDefinition column) {

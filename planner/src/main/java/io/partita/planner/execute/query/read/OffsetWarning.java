@@ -50,7 +50,7 @@ final class OffsetWarning implements UnaryOperator<Item> {
         execution.warn(new Execution.Warning(
                 Execution.Warning.OTHER_TYPE,
                 "\"" + name
-                        + "\" holds a time with an offset such as +02:00, which a range can miss or misplace; write such times in UTC, or index the column WHERE "
+                        + "\" holds a time with an offset such as +02:00, which a range can miss or misplace; write such times in UTC and run CHECK TABLE, or index the column WHERE "
                         + name + " IS NOT NULL"));
     }
 }

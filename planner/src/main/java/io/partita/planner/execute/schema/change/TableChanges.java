@@ -85,7 +85,7 @@ public final class TableChanges {
 
     /** Builds the guards and hidden attributes of a table again, and lists the rows that break its constraints. */
     public List<Violation> check(String name) {
-        return SchemaAttempts.repeat(() -> rebuild(existing(name), true));
+        return SchemaAttempts.repeat(() -> rebuild(new TimeSurvey(context).run(existing(name)), true));
     }
 
     /** The table as the store has it now, or null. Unlike the catalog, this does not try to recover a missing table. */

@@ -53,7 +53,8 @@ class OtherOffsetsTest {
         assertThat(clients.sql(NARROW.replace("SELECT", "SELECT /*+ NO_INDEX(events) */")))
                 .isEqualTo("2");
 
-        clients.run("UPDATE events SET at = CAST(CAST(at AS TIMESTAMPTZ) AS VARCHAR)");
+        clients.run("UPDATE events SET at = CAST(CAST(at AS TIMESTAMPTZ) AS VARCHAR)", "CHECK TABLE events");
+        assertThat(clients.sql("EXPLAIN " + NARROW)).contains("IndexRange");
 
         assertThat(warns()).isFalse();
         assertThat(clients.sql(ALL)).isEqualTo("1 2 3");
