@@ -55,6 +55,7 @@ final class CatalogCache {
 
     private List<Object> stateOfViewsAndTypes = List.of();
     private volatile long watched;
+    private final Map<String, TableDescription> doubted = new ConcurrentHashMap<>();
 
     private final Map<String, AtomicLong> written = new ConcurrentHashMap<>();
 
@@ -162,7 +163,7 @@ final class CatalogCache {
             catchUp();
             long asked = version.get();
             Object state = watch.stateOf(name);
-            TableDescription description = store.describeTable(name);
+            TableDescription description = unlessUnchanged(name, store.describeTable(name));
             SqlTable table = of(description);
             if (views.haveFollowed(table)) {
                 forget(views::forget);
@@ -227,7 +228,7 @@ final class CatalogCache {
                 .toList();
         changed.forEach(states::remove);
         // A server does not say which table has changed, so the samples stay until a description differs.
-        changed.forEach(watch.isInProcess() ? this::invalidate : table -> forget(() -> expire(table)));
+        changed.forEach(watch.isInProcess() ? this::invalidate : this::doubt);
         List<Object> state =
                 List.of(watch.stateOf(SystemTable.VIEWS.tableName()), watch.stateOf(SystemTable.TYPES.tableName()));
         if (!state.equals(stateOfViewsAndTypes)) {
@@ -238,6 +239,22 @@ final class CatalogCache {
             });
         }
         watched = now;
+    }
+
+    private void doubt(String name) {
+        forget(() -> {
+            SqlTable known = tables.get(name);
+            expire(name);
+            if (known != null) {
+                doubted.put(name, known.description());
+            }
+        });
+    }
+
+    /** Keeps the sizes, and with them the plans, of a table that was described again only because another one has changed. */
+    private TableDescription unlessUnchanged(String name, TableDescription now) {
+        TableDescription before = doubted.remove(name);
+        return before != null && expired.containsKey(name) && Staleness.areAlike(before, now) ? before : now;
     }
 
     private void expire(String name) {
@@ -296,6 +313,7 @@ final class CatalogCache {
         if (now < refreshAt) {
             return false;
         }
+        doubted.clear();
         boolean isInTime = now <= refreshAt + LEAD_MILLIS;
         if (!isInTime) {
             forget(() -> {

@@ -39,4 +39,16 @@ final class Staleness {
         long smaller = Math.max(small, Math.min(before, now));
         return Math.max(before, now) / factor >= smaller;
     }
+
+    static boolean areAlike(TableDescription before, TableDescription now) {
+        return !differ(before.size(), now.size())
+                && before.definition().equals(now.definition())
+                && before.created().equals(now.created())
+                && before.status() == now.status()
+                && before.schemaStatus().equals(now.schemaStatus())
+                && now.indexes().entrySet().stream()
+                        .allMatch(index -> before.indexes().containsKey(index.getKey())
+                                && before.indexes().get(index.getKey()).status()
+                                        == index.getValue().status());
+    }
 }
