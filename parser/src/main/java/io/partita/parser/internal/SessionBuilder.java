@@ -1,6 +1,5 @@
 package io.partita.parser.internal;
 
-import io.partita.parser.internal.PartitaLexer;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;

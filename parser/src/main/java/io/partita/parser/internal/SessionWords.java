@@ -1,6 +1,5 @@
 package io.partita.parser.internal;
 
-import io.partita.parser.internal.PartitaLexer;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

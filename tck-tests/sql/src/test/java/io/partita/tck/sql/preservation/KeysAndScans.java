@@ -1,6 +1,5 @@
 package io.partita.tck.sql.preservation;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.tck.fixtures.Level;
 import java.sql.Connection;
 import java.time.LocalDateTime;
