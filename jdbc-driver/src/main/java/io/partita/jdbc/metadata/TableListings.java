@@ -85,7 +85,7 @@ public final class TableListings {
                     .map(table -> table.description().definition().comment())
                     .orElse(null);
         } catch (QueryException failure) {
-            if (!isDenial(failure)) {
+            if (!failure.isDenial()) {
                 throw failure;
             }
             return null;
@@ -140,7 +140,7 @@ public final class TableListings {
             try {
                 find(name).ifPresent(tables::add);
             } catch (QueryException failure) {
-                if (names.size() == 1 || !isDenial(failure)) {
+                if (names.size() == 1 || !failure.isDenial()) {
                     throw failure;
                 }
                 warnings.accept("the columns of \"" + name + "\" are not listed; allow dynamodb:DescribeTable");
@@ -263,7 +263,7 @@ public final class TableListings {
                     .toList();
         } catch (QueryException failure) {
             String name = names.asName();
-            if (name == null || !isDenial(failure)) {
+            if (name == null || !failure.isDenial()) {
                 throw failure;
             }
             return find(name).map(SqlTable::name).stream().toList();
@@ -282,10 +282,6 @@ public final class TableListings {
 
     private static boolean ignoresCase(Named named) {
         return named.nameCase() == NameCase.INSENSITIVE;
-    }
-
-    private static boolean isDenial(QueryException failure) {
-        return failure.getCause() instanceof StoreException store && store.code() == ErrorCode.ACCESS_DENIED;
     }
 
     /** The table of exactly this name; it may be dropped between its listing and its description. */

@@ -572,7 +572,7 @@ public sealed interface Statement extends Node {
     /** {@code CHECK TABLE table}. */
     record CheckTable(Identifier table, Position position) implements Statement {}
 
-    /** A statement of a dump that has nothing to act on, such as {@code SET client_encoding}, as it was written. */
+    /** A statement of a dump that has nothing to act on, as it was written. */
     record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {}
 
     /**
@@ -740,7 +740,7 @@ public sealed interface Statement extends Node {
     record Begin(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
             implements Statement {}
 
-    /** SET TRANSACTION.  */
+    /** SET TRANSACTION. */
     record SetTransaction(Optional<Boolean> readOnly, Optional<IsolationLevel> isolation, Position position)
             implements Statement {}
 

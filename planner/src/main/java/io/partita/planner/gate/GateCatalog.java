@@ -173,8 +173,7 @@ final class GateCatalog {
         } catch (QueryException failure) {
             if (failure.code() == QueryErrorCode.LOCK_NOT_AVAILABLE) {
                 throw busy(table);
-            } else if (!(failure.getCause() instanceof StoreException refusal)
-                    || refusal.code() != ErrorCode.ACCESS_DENIED) {
+            } else if (!failure.isDenial()) {
                 throw failure;
             }
             leaveToSql(table.name());

@@ -1,7 +1,5 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
@@ -113,7 +111,7 @@ public final class DefinedNames {
         try {
             return Stream.ofNullable(request.get());
         } catch (QueryException failure) {
-            if (failure.getCause() instanceof StoreException store && store.code() == ErrorCode.ACCESS_DENIED) {
+            if (failure.isDenial()) {
                 return Stream.empty();
             }
             throw failure;

@@ -206,7 +206,7 @@ public final class ShownRows {
         try {
             return catalog.timeToLive(table);
         } catch (QueryException failure) {
-            if (failure.getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED) {
+            if (failure.isDenial()) {
                 return TimeToLive.NONE;
             }
             throw failure;
@@ -363,7 +363,7 @@ public final class ShownRows {
         try {
             return withSizes(name);
         } catch (QueryException failure) {
-            if (failure.getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED) {
+            if (failure.isDenial()) {
                 return Optional.empty();
             }
             throw failure;

@@ -185,7 +185,7 @@ final class TableLifecycle {
         try {
             return sequence.equals(cachedSequenceOf(table)) && sequence.equals(sequenceOf(table));
         } catch (QueryException failure) {
-            if (failure.getCause() instanceof StoreException cause && cause.code() == ErrorCode.ACCESS_DENIED) {
+            if (failure.isDenial()) {
                 return false;
             }
             throw failure;

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.schema;
 
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.schema.change.TableChanges;
@@ -63,8 +62,7 @@ record TypeChange(UserTypes types, TableChanges tables, Consumer<Plan.Defining> 
 
     /** Whether a row or a missing permission has stopped a step. */
     private static boolean isRefusal(QueryException failure) {
-        return failure.code().sqlState().startsWith("2")
-                || (failure.getCause() instanceof StoreException store && store.code() == ErrorCode.ACCESS_DENIED);
+        return failure.code().sqlState().startsWith("2") || failure.isDenial();
     }
 
     /** The cause stays, because it decides the SQLSTATE, and whether the statement is planned again. */

@@ -340,15 +340,14 @@ final class CatalogCache {
         }
     }
 
-    /** Counts items whose commit is yet to come. A description would not show them. */
-    void writes(String table, long items) {
+    /** Counts written items, also before their commit, and returns the count since the last description. */
+    long writes(String table, long items) {
         samples.wrote(table);
-        written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
+        return written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
     }
 
     void wrote(String table, long items) {
-        samples.wrote(table);
-        long since = written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
+        long since = writes(table, items);
         SqlTable known = tables.get(table);
         if (known != null && Staleness.isMuch(since, known.description())) {
             written.remove(table);

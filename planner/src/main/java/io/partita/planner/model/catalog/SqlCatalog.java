@@ -171,9 +171,7 @@ public final class SqlCatalog {
             try {
                 upkeep.settle(table.name(), writes, options);
             } catch (QueryException failure) {
-                if (!now.lacksOnlyAdoption()
-                        || !(failure.getCause() instanceof StoreException cause)
-                        || cause.code() != ErrorCode.ACCESS_DENIED) {
+                if (!now.lacksOnlyAdoption() || !failure.isDenial()) {
                     throw failure;
                 }
                 unadopted.put(now.name(), schema);

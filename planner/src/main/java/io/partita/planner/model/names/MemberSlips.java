@@ -27,6 +27,8 @@ final class MemberSlips {
     private final List<UnsampledName> slips = new ArrayList<>();
     private final Map<String, SqlTable> tables = new LinkedHashMap<>();
     private int checked;
+    /** The slips from this place on belong to the path that was checked last. */
+    private int firstOfLast;
 
     MemberSlips(TableSamples samples, SessionOptions options) {
         this.samples = samples;
@@ -39,7 +41,9 @@ final class MemberSlips {
 
     /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
     void check(SqlTable table, Path path, PathExpression written, UnsampledName.Use use) {
-        if (!options.dialect().isSql()
+        firstOfLast = slips.size();
+        if (path.isTopLevel()
+                || !options.dialect().isSql()
                 || table.column(path.attribute())
                         .filter(column -> column.type() == SqlType.JSON)
                         .isPresent()
@@ -74,11 +78,11 @@ final class MemberSlips {
 
     /** Records that the path that was checked last is tested for existence, if it begins with this name. */
     void tested(String attribute) {
-        int last = slips.size() - 1;
-        if (last >= 0 && slips.get(last).path().attribute().equalsIgnoreCase(attribute)) {
-            Path path = slips.get(last).path();
-            slips.replaceAll(slip -> slip.path().equals(path) ? slip.tested() : slip);
-        }
+        List<Path> last = slips.subList(firstOfLast, slips.size()).stream()
+                .map(UnsampledName::path)
+                .filter(path -> path.attribute().equalsIgnoreCase(attribute))
+                .toList();
+        slips.replaceAll(slip -> last.contains(slip.path()) ? slip.tested() : slip);
     }
 
     /** The tables whose next sample may show that a name is right. */

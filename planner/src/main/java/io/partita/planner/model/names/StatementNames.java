@@ -175,9 +175,7 @@ public final class StatementNames {
 
     /** Records a use of the steps that follow an attribute, and returns the path. */
     public Path use(SqlTable table, Path path, PathExpression written, Use use) {
-        if (!path.isTopLevel()) {
-            members.check(table, path, written, use);
-        }
+        members.check(table, path, written, use);
         return path;
     }
 

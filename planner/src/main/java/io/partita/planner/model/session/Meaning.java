@@ -59,7 +59,7 @@ public enum Meaning {
     NESTED_COMMENTS(2, 1),
     /** A column of a SQL table that one statement drops and adds is a new column. */
     READDED_COLUMNS_ARE_NEW(2, 2),
-    /** SET TIME ZONE counts '+02:00' westwards and takes CET for a region.  */
+    /** SET TIME ZONE counts '+02:00' westwards and takes CET for a region. */
     POSTGRESQL_ZONES(Meaning.NEVER, 2),
     /** A definition records SERIAL, OID, the directions of an index and other words without an effect, and the catalog reports them. */
     DECLARATIONS_AS_WRITTEN(2, 2),

@@ -1,7 +1,5 @@
 package io.partita.planner.model.system;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Identifier;
@@ -211,9 +209,7 @@ final class SchemaObjects {
         try {
             return Optional.of(read.get());
         } catch (QueryException failure) {
-            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
-                    || (failure.getCause() instanceof StoreException refusal
-                            && refusal.code() == ErrorCode.ACCESS_DENIED)) {
+            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.isDenial()) {
                 return Optional.empty();
             }
             throw failure;

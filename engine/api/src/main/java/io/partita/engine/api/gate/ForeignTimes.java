@@ -93,7 +93,8 @@ public enum ForeignTimes {
             for (Update.Action action : update.update().actions()) {
                 if (action instanceof Update.SetTo set
                         && set.path().attribute().equals(attribute)
-                        && set.value() instanceof Update.Constant constant) {
+                        && (set.value() instanceof Update.IfNotExists absent ? absent.otherwise() : set.value())
+                                instanceof Update.Constant constant) {
                     return constant.value();
                 }
             }

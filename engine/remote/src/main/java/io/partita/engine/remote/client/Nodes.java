@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -56,7 +55,7 @@ public final class Nodes implements AutoCloseable {
     private final AttemptWatch attempts;
     private final RetryBudgets budgets;
     private final LongSupplier nanoTime;
-    private final LongAccumulator catalogVersion = new LongAccumulator(Math::max, 0);
+    private final HeardChanges catalogChanges = new HeardChanges();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /**
@@ -121,9 +120,9 @@ public final class Nodes implements AutoCloseable {
         });
     }
 
-    /** The latest version of the catalog that an answer has named, or 0. */
+    /** A number that rises whenever an answer names another version of the catalog, or 0. */
     public long catalogVersion() {
-        return catalogVersion.get();
+        return catalogChanges.count();
     }
 
     /** Whether the nodes are those of Partita, with no proxy before them. */
@@ -214,7 +213,7 @@ public final class Nodes implements AutoCloseable {
                         inGrace ? grace.toNanos() / shares : graceOfOnlyNode());
                 try {
                     T answer = attempts.make(attempt, call);
-                    catalogVersion.accumulate(attempt.catalogVersion());
+                    catalogChanges.heard(node.name(), attempt.catalogVersion());
                     node.liveness().beat();
                     budgets.succeeded(scope);
                     return answer;

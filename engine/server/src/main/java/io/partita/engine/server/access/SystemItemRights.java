@@ -72,7 +72,7 @@ final class SystemItemRights {
             return Right.BY_POLICY;
         }
         boolean isLock = table.endsWith(LOCKS);
-        if (isLock && store.knownDefinition(table) == null) {
+        if (isLock && store.catalogWatch().isInProcess() && store.knownDefinition(table) == null) {
             // Without the table, the key of an item is unknown. The driver creates it after this answer.
             throw new ServiceException(ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found");
         }

@@ -1,7 +1,5 @@
 package io.partita.planner.execute.query.read;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -112,7 +110,7 @@ final class RacingRanges implements Cursor<Item> {
             rival = rival == null ? openRival() : rival;
             take(rival.next());
         } catch (QueryException failure) {
-            if (!(failure.getCause() instanceof StoreException cause) || cause.code() != ErrorCode.ACCESS_DENIED) {
+            if (!failure.isDenial()) {
                 throw failure;
             }
             giveUpRival();

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.query.read;
 
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Projection;
@@ -74,9 +73,7 @@ final class UniqueReader {
         try (Cursor<Item> rows = TableReader.open(lookup, read.context(), read.demand())) {
             return rows.next();
         } catch (QueryException failure) {
-            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE
-                    || (failure.getCause() instanceof StoreException refusal
-                            && refusal.code() == ErrorCode.ACCESS_DENIED)) {
+            if (failure.code() == QueryErrorCode.UNKNOWN_TABLE || failure.isDenial()) {
                 return null;
             }
             throw failure;

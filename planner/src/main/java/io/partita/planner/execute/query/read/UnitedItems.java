@@ -1,7 +1,5 @@
 package io.partita.planner.execute.query.read;
 
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.model.error.QueryException;
@@ -47,7 +45,7 @@ final class UnitedItems implements Cursor<Item> {
     }
 
     private void scanIfDenied(QueryException failure) {
-        if (!(failure.getCause() instanceof StoreException cause) || cause.code() != ErrorCode.ACCESS_DENIED) {
+        if (!failure.isDenial()) {
             throw failure;
         }
         items.close();

@@ -22,7 +22,6 @@ import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowRewrite;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -106,7 +105,9 @@ final class RowConversion {
             number(converted);
         }
         for (String column : rewrite.referenced()) {
-            if (!Objects.equals(converted.get(column), Truth.isKnown(row.get(column)) ? row.get(column) : null)) {
+            if (Truth.isKnown(row.get(column))
+                    ? !row.get(column).equals(converted.get(column))
+                    : Truth.isKnown(converted.get(column))) {
                 throw new QueryException(
                         QueryErrorCode.DEPENDENT_OBJECTS,
                         "the change would give " + column + " = " + ScalarText.of(row.get(column)) + " of table \""

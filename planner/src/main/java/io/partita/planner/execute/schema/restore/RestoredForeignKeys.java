@@ -1,6 +1,5 @@
 package io.partita.planner.execute.schema.restore;
 
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.system.SystemTable;
@@ -122,7 +121,7 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
         try {
             return question.get();
         } catch (QueryException failure) {
-            if (failure.getCause() instanceof StoreException cause && cause.code() == ErrorCode.ACCESS_DENIED) {
+            if (failure.isDenial()) {
                 return otherwise;
             }
             throw failure;

@@ -98,8 +98,7 @@ public final class ConstrainedWrites implements StatementRules {
             try {
                 return atomic.executeWhole(plan, this, statement);
             } catch (QueryException failure) {
-                if (!(failure.getCause() instanceof StoreException refusal)
-                        || refusal.code() != ErrorCode.ACCESS_DENIED) {
+                if (!failure.isDenial()) {
                     throw failure;
                 }
             }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.endpoint.Credentials;
+import io.partita.engine.api.endpoint.EndpointOptions;
+import io.partita.engine.api.endpoint.Secret;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
+import io.partita.engine.remote.RemoteItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.SignedAuthentication;
@@ -18,6 +22,7 @@ import io.partita.engine.server.identity.LiveIdentities;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.sql.Connection;
@@ -31,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +50,8 @@ class RangePoliciesTest {
                "Resource": ["arn:aws:dynamodb:*:*:table/staff", "arn:aws:dynamodb:*:*:table/partly", "arn:aws:dynamodb:*:*:table/crowd"]},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/staff/index/by_pay"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/crowd/index/by_pay"},
+              {"Effect": "Allow", "Action": ["dynamodb:Query", "dynamodb:Scan"], "Resource": "arn:aws:dynamodb:*:*:table/pairs*"},
+              {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/pairs/index/by_both"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
                "Condition": {"StringEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
@@ -55,6 +63,7 @@ class RangePoliciesTest {
     private static final KeyRecord READER = new KeyMaker(RANDOM).permanent(Instant.EPOCH);
     private static ItemStore store;
     private static PartitaServer server;
+    private static ServerOptions options;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
@@ -67,13 +76,14 @@ class RangePoliciesTest {
                 .attach("reader", "own")
                 .addKey("reader", READER));
         store = new EmbeddedItemStoreProvider().open(new StoreLocation.Memory());
-        server = PartitaServer.open(
-                store,
-                ServerOptions.of(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new SignedAuthentication(
-                                LiveIdentities.open(file, ServerOptions.ACCOUNT), InstantSource.system(), null)));
-        List.of("staff", "partly", "closed", "crowd").forEach(table -> create(table, true));
+        options = ServerOptions.of(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new SignedAuthentication(
+                        LiveIdentities.open(file, ServerOptions.ACCOUNT), InstantSource.system(), null));
+        server = PartitaServer.open(store, options);
+        List.of("staff", "partly", "closed", "crowd", "pairs").forEach(table -> create(table, true));
+        assertThat(answer(ADMIN, "driver", "CREATE INDEX by_both ON pairs (age, pay, id)"))
+                .isEmpty();
         assertThat(answer(ADMIN, "driver", "INSERT INTO crowd SELECT g, g, g FROM GENERATE_SERIES(4, 200) g"))
                 .isEmpty();
     }
@@ -104,6 +114,8 @@ class RangePoliciesTest {
             2     | SELECT COUNT(*) FROM staff WHERE age = 20 OR pay = 8
             3     | SELECT id FROM partly WHERE age < 25
             2 3   | SELECT id FROM staff WHERE pay > 7 ORDER BY id + 0
+            2     | SELECT id FROM pairs WHERE age = 30 AND pay > 7
+            3 2   | SELECT id FROM pairs WHERE age IN (20, 30) AND pay > 7 ORDER BY age, pay LIMIT 2
             28000 | SELECT id FROM staff.by_age
             28000 | SELECT * FROM partly WHERE age < 25
             28000 | SELECT id FROM partly ORDER BY pay LIMIT 1
@@ -137,6 +149,28 @@ class RangePoliciesTest {
         assertThat(answer(READER, execution, "SELECT MAX(id) FROM " + table)).isEqualTo("3");
         assertThat(answer(READER, execution, "EXPLAIN SELECT MAX(id) FROM " + table))
                 .contains("IndexRange");
+    }
+
+    @Test
+    void aServerInFrontOfAnotherLetsItsUsersLockRows() throws IOException, SQLException {
+        StoreLocation behind = new StoreLocation.Endpoint(
+                List.of(URI.create("http://127.0.0.1:" + server.address().getPort())),
+                EndpointOptions.DEFAULT.withCredentials(
+                        new Credentials.AccessKey(ADMIN.id(), new Secret(ADMIN.secret()), null)));
+        try (ItemStore remote = new RemoteItemStoreProvider().open(behind);
+                PartitaServer front = PartitaServer.open(remote, options);
+                Connection connection = DriverManager.getConnection(
+                        "jdbc:partita://127.0.0.1:" + front.address().getPort() + "?silenceTimeout=60&execution=driver",
+                        ADMIN.id(),
+                        ADMIN.secret());
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            assertThat(statement
+                            .executeQuery("SELECT id FROM staff WHERE id = 1 FOR UPDATE NOWAIT")
+                            .next())
+                    .isTrue();
+            connection.rollback();
+        }
     }
 
     /** The first column of the rows, or the SQLSTATE. */
