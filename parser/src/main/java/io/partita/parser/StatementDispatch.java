@@ -190,6 +190,7 @@ final class StatementDispatch {
                 .on(ShowIndexes.class, StatementDispatch::showIndexes)
                 .on(ShowSequences.class, (f, show) -> f.sql.add("SHOW SEQUENCES"))
                 .on(Statement.ShowBackups.class, StatementDispatch::showBackups)
+                .on(Statement.Analyze.class, StatementDispatch::analyze)
                 .on(Statement.ShowReport.class, StatementDispatch::showReport)
                 .on(Statement.CreateBackup.class, StatementDispatch::backup)
                 .on(
@@ -320,6 +321,13 @@ final class StatementDispatch {
     private void showBackups(Statement.ShowBackups show) {
         sql.add("SHOW BACKUPS");
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
+    }
+
+    private void analyze(Statement.Analyze analyze) {
+        sql.add("ANALYZE");
+        for (int i = 0; i < analyze.tables().size(); i++) {
+            sql.add(i == 0 ? " " : ", ").name(analyze.tables().get(i));
+        }
     }
 
     private void showReport(Statement.ShowReport show) {

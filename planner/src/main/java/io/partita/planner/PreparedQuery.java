@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.script.NestedComments;
 import io.partita.planner.compile.CompiledStatement;
+import io.partita.planner.compile.PlanVariants;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.NameCheck;
 import io.partita.planner.execute.Outcome;
@@ -22,6 +23,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.OperandTypes;
 import io.partita.planner.model.names.UnsampledName;
+import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
@@ -34,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,15 +93,13 @@ public final class PreparedQuery {
 
     private CompiledStatement compileOnce() {
         CompiledStatement statement = engine.compiler().compile(text, times, maxRows, options);
-        return !returned.isEmpty() && statement.plan() instanceof Plan.Writing writing
-                ? new CompiledStatement(
-                        new Plan.Writing(ReturningWrites.of(writing.write(), returned)),
-                        statement.parameters(),
-                        statement.literals(),
-                        statement.warnings(),
-                        statement.samples(),
-                        statement.definitions())
-                : statement;
+        return returned.isEmpty() ? statement : statement.withPlan(withReturned(statement.plan()));
+    }
+
+    private Plan withReturned(Plan plan) {
+        return !returned.isEmpty() && plan instanceof Plan.Writing writing
+                ? new Plan.Writing(ReturningWrites.of(writing.write(), returned))
+                : plan;
     }
 
     /**
@@ -138,8 +139,9 @@ public final class PreparedQuery {
     public String explanation(List<@Nullable AttributeValue> parameters) {
         CompiledStatement statement = current();
         Arguments arguments = arguments(statement, parameters, Execution.of(options));
-        Forecast forecast = Forecast.of(statement.plan(), arguments, options, SqlTable::description);
-        return PlanExplanation.of(statement.plan(), arguments, forecast, null).text();
+        Plan plan = suited(statement, arguments, engine.executor());
+        Forecast forecast = Forecast.of(plan, arguments, options, SqlTable::description);
+        return PlanExplanation.of(plan, arguments, forecast, null).text();
     }
 
     /** What each execution warns of. A connection that executes the plan itself has to report these. */
@@ -274,7 +276,57 @@ public final class PreparedQuery {
         return contention == null ? new Contention(engine.pause(), execution) : contention;
     }
 
+    /** A better plan must not fail where the plain one runs, so that one gets its turn if nothing has happened yet. */
     private Outcome execute(
+            CompiledStatement statement,
+            List<@Nullable AttributeValue> parameters,
+            Execution execution,
+            PlanExecutor executor) {
+        PlanVariants variants = statement.variants();
+        if (variants == null) {
+            return run(statement, parameters, execution, executor);
+        }
+        Arguments arguments = arguments(statement, parameters, execution);
+        Plan best = execution.apply(() -> suited(statement, arguments, executor));
+        long effects = execution.effects();
+        try {
+            return run(statement.withPlan(best), parameters, execution, executor);
+        } catch (QueryException failure) {
+            boolean mayBeOfPlan = failure.isDenial()
+                    || failure.code() == QueryErrorCode.SCAN_REFUSED
+                    || failure.code() == QueryErrorCode.TYPE_MISMATCH;
+            Plan plain = mayBeOfPlan && execution.effects() == effects
+                    ? withReturned(variants.plain(text, arguments))
+                    : best;
+            if (paths(plain, arguments).equals(paths(best, arguments))) {
+                throw failure;
+            }
+            Outcome outcome = run(statement.withPlan(plain), parameters, execution, executor);
+            if (failure.isDenial()) {
+                variants.keepPlain();
+            }
+            return outcome;
+        }
+    }
+
+    private List<String> paths(Plan plan, Arguments arguments) {
+        Plan executed = plan instanceof Plan.Explaining explaining ? explaining.plan() : plan;
+        return Forecast.of(executed, arguments, options, SqlTable::description).costs().stream()
+                .map(cost -> PathText.describe(cost.access().path()))
+                .toList();
+    }
+
+    /** The plan for the values of an execution. */
+    private Plan suited(CompiledStatement statement, Arguments arguments, PlanExecutor executor) {
+        Plan executed = statement.plan() instanceof Plan.Explaining explaining ? explaining.plan() : statement.plan();
+        boolean isStrong =
+                options.consistentReads() || executor.isInTransaction() || !(executed instanceof Plan.Reading);
+        return statement.variants() == null
+                ? statement.plan()
+                : withReturned(statement.variants().choose(text, arguments, isStrong));
+    }
+
+    private Outcome run(
             CompiledStatement statement,
             List<@Nullable AttributeValue> parameters,
             Execution execution,
@@ -332,6 +384,9 @@ public final class PreparedQuery {
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         setClock(execution, null);
+        if (current().variants() != null) {
+            return oneByOne(parameters, each -> execute(each, execution, engine.executor()));
+        }
         List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
         Contention contention = null;
         for (List<Integer> open = refused(results); !open.isEmpty(); open = refused(results)) {
@@ -378,10 +433,16 @@ public final class PreparedQuery {
                     store ->
                             executeEach(parameters, execution, engine.executor().in(transaction, store)));
         }
+        return oneByOne(parameters, each -> execute(each, execution, transaction));
+    }
+
+    private static List<BatchResult> oneByOne(
+            List<List<@Nullable AttributeValue>> parameters,
+            Function<List<@Nullable AttributeValue>, Outcome> execute) {
         List<BatchResult> results = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {
             try {
-                results.add(BatchResult.of(execute(each, execution, transaction)));
+                results.add(BatchResult.of(execute.apply(each)));
             } catch (QueryException failure) {
                 results.add(new BatchResult.Failed(failure));
             }

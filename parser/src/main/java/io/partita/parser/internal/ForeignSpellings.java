@@ -19,6 +19,7 @@ final class ForeignSpellings {
             PartitaLexer.TRUNCATE,
             PartitaLexer.RENAME,
             PartitaLexer.CHECK,
+            PartitaLexer.ANALYZE,
             PartitaLexer.DESCRIBE,
             PartitaLexer.SHOW);
     private static final Set<Integer> BEFORE_TABLE = Set.of(

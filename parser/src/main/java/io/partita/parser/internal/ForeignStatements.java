@@ -34,7 +34,9 @@ final class ForeignStatements {
                     "ALTER TABLE \\S+ (DIS|EN)ABLE KEYS ",
                     "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT \\S+ ON DOMAIN(?! IS )|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
                     "CREATE SCHEMA( IF NOT EXISTS)? \"?PUBLIC\"? ",
-                    "(ANALYZE|VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
+                    // The grammar has ANALYZE of whole tables, without options.
+                    "ANALYZE (?!SELECT |(\\S+ (, \\S+ )*)?$).*",
+                    "(VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
                     "ALTER (TABLE|INDEX)( ONLY)? \\S+ RESET \\(( (FILLFACTOR|AUTOVACUUM_\\w+) [,)])+ ",
                     "LOCK TABLES \\S+ WRITE ",
                     "UNLOCK TABLES "),

@@ -59,6 +59,11 @@ final class StatementBuilder {
             }
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
+            case PartitaParser.RULE_analyze ->
+                new Statement.Analyze(
+                        ((PartitaParser.AnalyzeContext) statement)
+                                .identifier().stream().map(this::name).toList(),
+                        position);
             case PartitaParser.RULE_checkTable ->
                 new Statement.CheckTable(name(((PartitaParser.CheckTableContext) statement).identifier()), position);
             case PartitaParser.RULE_backup -> {
@@ -187,6 +192,8 @@ final class StatementBuilder {
             return new Statement.ShowReport(Statement.TableReport.PARTITIONS, table, position);
         } else if (context.NODES() != null) {
             return new Statement.ShowReport(Statement.TableReport.NODES, table, position);
+        } else if (context.STATISTICS() != null) {
+            return new Statement.ShowReport(Statement.TableReport.STATISTICS, table, position);
         } else if (context.SCALING() != null) {
             return new Statement.ShowReport(Statement.TableReport.SCALING, table, position);
         }

@@ -572,6 +572,13 @@ public sealed interface Statement extends Node {
     /** {@code CHECK TABLE table}. */
     record CheckTable(Identifier table, Position position) implements Statement {}
 
+    /** ANALYZE of some tables, or of all if it names none. */
+    record Analyze(List<Identifier> tables, Position position) implements Statement {
+        public Analyze {
+            tables = List.copyOf(tables);
+        }
+    }
+
     /** A statement of a dump that has nothing to act on, as it was written. */
     record WithoutEffect(String text, Optional<String> reason, Position position) implements Statement {}
 
@@ -709,6 +716,7 @@ public sealed interface Statement extends Node {
         CAPACITY,
         HOT_KEYS,
         SCALING,
+        STATISTICS,
         REPLICAS,
         PARTITIONS,
         NODES

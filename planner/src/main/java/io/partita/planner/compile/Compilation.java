@@ -17,16 +17,19 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.SqlType;
 import io.partita.planner.optimize.algebra.RelationPlanner;
+import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.RowBounds;
 import io.partita.planner.optimize.path.SearchPlanner;
 import io.partita.planner.optimize.path.SingleTablePlanner;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One statement on its way from text to plan. */
@@ -85,33 +88,83 @@ final class Compilation {
     }
 
     CompiledStatement compile(Literals literals) {
-        return compile(literals, new ParameterSlots(), null);
+        return compile(literals, Map.of(), null);
     }
 
-    /** @param taken how many rows of a query the caller takes at most, or null for all */
-    CompiledStatement compile(Literals literals, ParameterSlots parameters, @Nullable Long taken) {
+    /**
+     * The plan for all values.
+     *
+     * @param times the parameters that are dates or timestamps
+     * @param taken how many rows of a query the caller takes at most, or null for all
+     */
+    CompiledStatement compile(Literals literals, Map<Integer, SqlType> times, @Nullable Long taken) {
+        return compile(literals, times, taken, new Estimator(literals, Estimator.Basis.SCHEMA));
+    }
+
+    /**
+     * What it takes to plan a statement again. A cached plan does not hold on to its syntax tree.
+     *
+     * @param slots the lifted literals, or null if all stand in the plan
+     */
+    private record Recompilation(
+            SqlCatalog catalog,
+            SessionOptions options,
+            Map<Integer, SqlType> times,
+            @Nullable Long taken,
+            @Nullable List<Integer> slots)
+            implements PlanVariants.Replanning {
+        @Override
+        public PlanVariants.@Nullable Replanned plan(String text, Estimator.Basis basis) {
+            LiftedLiterals lifted =
+                    slots == null ? null : new LiftedLiterals(Objects.requireNonNull(ShapeScanner.scan(text)));
+            Literals literals = lifted == null ? Literals.FIXED : lifted;
+            Estimator estimator = new Estimator(literals, basis);
+            Plan plan = new Compilation(text, catalog, options)
+                    .compile(literals, times, taken, estimator)
+                    .plan();
+            if (lifted == null) {
+                return new PlanVariants.Replanned(plan, values -> true, estimator.questions());
+            }
+            return lifted.slots().equals(slots)
+                    ? new PlanVariants.Replanned(plan, lifted.condition(), estimator.questions())
+                    : null;
+        }
+    }
+
+    private CompiledStatement compile(
+            Literals literals, Map<Integer, SqlType> times, @Nullable Long taken, Estimator estimator) {
+        ParameterSlots parameters = new ParameterSlots(times);
         Binding binding = new Binding(text, catalog, options, parameters, literals);
         if (options.precedes(Meaning.NESTED_COMMENTS)
                 && !NestedComments.flatten(text).equals(text)) {
             binding.warnings().add(Execution.Warning.ofEdition("a comment within a comment needs its own */"));
         }
-        BoundStatement bound = bind(binding);
+        BoundStatement bound = bind(binding, estimator);
         binding.warnings().addAll(binding.names().additions());
         binding.warnings().addAll(binding.names().memberWarnings());
+        Plan plan = plan(bound, estimator, taken);
+        List<Integer> slots = literals instanceof LiftedLiterals lifted ? lifted.slots() : null;
         return new CompiledStatement(
-                plan(bound, literals, taken),
+                plan,
                 parameters.descriptions(),
                 List.of(),
                 List.copyOf(binding.warnings()),
                 binding.names().dependency(),
-                binding.definitions());
+                binding.definitions(),
+                estimator.dependsOnBasis() && options.dialect().isSql()
+                        ? new PlanVariants(
+                                catalog,
+                                estimator.weighedTables(),
+                                plan,
+                                new Recompilation(catalog, options, times, taken, slots))
+                        : null);
     }
 
-    private BoundStatement bind(Binding binding) {
+    private BoundStatement bind(Binding binding, Estimator estimator) {
         try {
             return switch (options.dialect()) {
                 case SQL, POSTGRESQL ->
-                    new StatementBinder(binding, stage -> plan(stage, binding.literals(), null)).bind(statement);
+                    new StatementBinder(binding, stage -> plan(stage, estimator, null)).bind(statement);
                 case PARTIQL -> new PartiqlPlanner(binding).bind(statement);
             };
         } catch (QueryException refusal) {
@@ -123,9 +176,9 @@ final class Compilation {
     }
 
     /** A refusal that the planner cannot say the place of is about the first name that reads the query around its own. */
-    private Plan plan(BoundStatement.Related related, Literals literals, @Nullable Long taken) {
+    private Plan plan(BoundStatement.Related related, Estimator estimator, @Nullable Long taken) {
         try {
-            return RelationPlanner.plan(related.query(), related.readsOnce(), taken, literals, options);
+            return RelationPlanner.plan(related.query(), related.readsOnce(), taken, estimator, options);
         } catch (QueryException refused) {
             PathExpression outer = related.correlation();
             boolean isPlaced = !refused.position().equals(Position.NONE);
@@ -137,32 +190,32 @@ final class Compilation {
     }
 
     /** A query that locks its rows applies its LIMIT itself, after the locks. Its plan still profits from knowing it. */
-    private Plan plan(BoundStatement.Inserting statement, Literals literals, @Nullable Long taken) {
-        Plan plan = statement.toPlan().apply(plan(statement.query(), literals, null));
+    private Plan plan(BoundStatement.Inserting statement, Estimator estimator, @Nullable Long taken) {
+        Plan plan = statement.toPlan().apply(plan(statement.query(), estimator, null));
         Long locked = plan instanceof Plan.Locking locking
-                        && RowTree.sortsAll(locking.query().root())
                 ? new RowBounds(locking.offset(), locking.limit()).read(taken)
                 : null;
-        return locked == null ? plan : statement.toPlan().apply(plan(statement.query(), literals, locked));
+        return locked == null ? plan : statement.toPlan().apply(plan(statement.query(), estimator, locked));
     }
 
     /** Only queries touch the relational algebra, whose first use is slow. */
-    private Plan plan(BoundStatement bound, Literals literals, @Nullable Long taken) {
+    private Plan plan(BoundStatement bound, Estimator estimator, @Nullable Long taken) {
         if (bound instanceof BoundStatement.Queried queried) {
-            return SingleTablePlanner.plan(queried.query(), taken, literals);
+            return SingleTablePlanner.plan(queried.query(), taken, estimator);
         } else if (bound instanceof BoundStatement.Searching searching) {
-            return new Plan.Writing(new SearchPlanner(searching, literals).plan());
+            return new Plan.Writing(new SearchPlanner(searching, estimator).plan());
         } else if (bound instanceof BoundStatement.Inserting inserting) {
-            return plan(inserting, literals, taken);
+            return plan(inserting, estimator, taken);
         } else if (bound instanceof BoundStatement.InSteps steps) {
             return new Plan.Writing(new WritePlan.Steps(steps.writes().stream()
-                    .map(step -> ((Plan.Writing) plan(step, literals, null)).write())
+                    .map(step -> ((Plan.Writing) plan(step, estimator, null)).write())
                     .toList()));
         } else if (bound instanceof BoundStatement.Related related) {
-            return plan(related, literals, taken);
+            return plan(related, estimator, taken);
         } else if (bound instanceof BoundStatement.Explained explained) {
+            estimator.noteChoice();
             return new Plan.Explaining(
-                    plan(explained.statement(), literals, taken), explained.analyze(), explained.format());
+                    plan(explained.statement(), estimator, taken), explained.analyze(), explained.format());
         }
         return ((BoundStatement.Planned) bound).plan();
     }

@@ -7,6 +7,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.type.ParameterDescription;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A plan, and how to fill its argument slots: first the parameters, then the literals of this text.
@@ -15,6 +16,7 @@ import java.util.List;
  * @param literals the literals that were lifted out of this text, for the slots behind the parameters
  * @param warnings of every execution
  * @param samples which lacked attributes that the statement may read
+ * @param variants null if the plan is the best one for all values, data and users
  */
 public record CompiledStatement(
         Plan plan,
@@ -22,9 +24,14 @@ public record CompiledStatement(
         List<AttributeValue> literals,
         List<Warning> warnings,
         SampleDependency samples,
-        UsedDefinitions definitions) {
+        UsedDefinitions definitions,
+        @Nullable PlanVariants variants) {
     public CompiledStatement {
         parameters = List.copyOf(parameters);
         literals = List.copyOf(literals);
+    }
+
+    public CompiledStatement withPlan(Plan other) {
+        return new CompiledStatement(other, parameters, literals, warnings, samples, definitions, variants);
     }
 }

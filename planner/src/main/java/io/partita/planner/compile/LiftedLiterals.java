@@ -131,4 +131,14 @@ final class LiftedLiterals implements Literals {
         pinned.or(asked);
         return pinned;
     }
+
+    /** Tests whether the plan is right for other values of all slots. */
+    Predicate<List<@Nullable AttributeValue>> condition() {
+        List<Assumption> all = new ArrayList<>(assumptions);
+        asked.stream()
+                .forEach(literal -> all.add(
+                        new Assumption(literal, shape.literals().get(literal).value()::equals)));
+        return values -> all.stream()
+                .allMatch(each -> each.test().test(values.get(shape.parameters() + places[each.literal()])));
+    }
 }

@@ -165,6 +165,7 @@ final class PlanCache {
                 values,
                 statement.warnings(),
                 statement.samples(),
-                statement.definitions());
+                statement.definitions(),
+                statement.variants());
     }
 }

@@ -2,7 +2,6 @@ package io.partita.planner.compile;
 
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.context.Literals;
-import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -90,8 +89,7 @@ public final class StatementCompiler {
         long version = catalog.version();
         CompiledStatement compiled = cache.find(key, options, version);
         if (compiled == null) {
-            compiled =
-                    new Compilation(text, catalog, options).compile(Literals.FIXED, new ParameterSlots(times), taken);
+            compiled = new Compilation(text, catalog, options).compile(Literals.FIXED, times, taken);
             cache.put(key, options, version, compiled);
         }
         return compiled;

@@ -13,6 +13,7 @@ import io.partita.planner.execute.access.UnexpiredItems;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.inspect.PlannedScans;
 import io.partita.planner.execute.inspect.ShownRows;
+import io.partita.planner.execute.inspect.TableAnalysis;
 import io.partita.planner.execute.inspect.advice.OrderAdvice;
 import io.partita.planner.execute.inspect.explain.Actual;
 import io.partita.planner.execute.inspect.explain.PlanExplanation;
@@ -201,6 +202,10 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.CheckingTable checking) {
             return new Outcome.Rows(ShownRows.of(
                     translating(() -> changesOf(checking.table(), execution).check(checking.table()))));
+        } else if (plan instanceof Plan.Analyzing analyzing) {
+            new TableAnalysis(catalog, context(transactions.store(), arguments, execution, false), clock)
+                    .run(analyzing);
+            return new Outcome.Done();
         } else if (plan instanceof Plan.Showing showing) {
             return new Outcome.Rows(ShownRows.of(
                     showing, catalog, transactions.store(), execution.options().dialect()));
@@ -341,7 +346,7 @@ public final class PlanExecutor {
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), catalog::latest),
+                new StatementScans(execution.options().scanLimitUnits(), catalog::latest, catalog.statistics()::doubt),
                 isOfWrite,
                 ReadState.CURRENT);
     }
@@ -564,6 +569,10 @@ public final class PlanExecutor {
         return write instanceof WritePlan.PutEach put
                 ? new QueriedItems(rows.apply(put.query()), put.attributes())
                 : null;
+    }
+
+    public boolean isInTransaction() {
+        return transaction != null;
     }
 
     private RowCursor explain(Plan.Explaining plan, Arguments arguments, Execution execution) {

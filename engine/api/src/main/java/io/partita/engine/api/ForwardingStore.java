@@ -27,6 +27,8 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
@@ -206,6 +208,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public List<Item> visibleViews(String table) {
         return delegate.visibleViews(table);
+    }
+
+    @Override
+    public @Nullable TableStatistics statistics(StatisticsRequest request) {
+        return delegate.statistics(request);
     }
 
     @Override

@@ -30,6 +30,8 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
@@ -277,6 +279,16 @@ public interface ItemStore extends AutoCloseable {
     /** Those items of a table of views that a Partita server shows to a caller who may not scan it. */
     default List<Item> visibleViews(String table) {
         return List.of();
+    }
+
+    /**
+     * The statistics of a table, which cost no capacity. The engine renews them after enough changes, those of a large table in the background.
+     *
+     * @return null while there are none yet
+     * @throws StoreException NOT_SUPPORTED except on Partita's engine; ACCESS_DENIED unless the caller may read the whole table by every key
+     */
+    default @Nullable TableStatistics statistics(StatisticsRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " keeps no statistics");
     }
 
     /** The streams of all tables. */

@@ -31,6 +31,8 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.api.session.SessionLink;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
@@ -245,6 +247,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public List<Item> visibleViews(String table) {
         return tables.visibleViews(table);
+    }
+
+    @Override
+    public @Nullable TableStatistics statistics(StatisticsRequest request) {
+        return tables.statistics(request);
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.partita.engine.server.session.SessionEntrance;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.DescribeRights;
+import io.partita.engine.server.table.DescribeStatistics;
 import io.partita.engine.server.table.DescribeViews;
 import io.partita.engine.server.table.TableOperations;
 import io.partita.engine.server.table.TableStates;
@@ -112,6 +113,7 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ScalingOperations.own(store, resources));
         own.add(new DescribeRights(store, resources));
         own.add(new DescribeViews(store, resources));
+        own.add(new DescribeStatistics(store, resources));
         operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,

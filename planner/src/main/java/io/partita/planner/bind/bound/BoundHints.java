@@ -1,9 +1,13 @@
 package io.partita.planner.bind.bound;
 
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.plan.AccessHints;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +28,19 @@ public record BoundHints(
                 choice.estimate(),
                 choice.considered(),
                 choice.advice(),
-                access);
+                choice.departure().replacesKeys() ? access.withScanPolicy(SessionOptions.ScanPolicy.ALLOW) : access);
+    }
+
+    /**
+     * The items of that access, in the order that programs rely on.
+     *
+     * @param kept how many of them are needed at most, or null
+     */
+    public RowNode items(AccessChoice choice, @Nullable Scalar kept) {
+        RowNode items = new RowNode.Access(access(choice));
+        List<RowNode.SortTerm> order = choice.departure().order().stream()
+                .map(value -> new RowNode.SortTerm(value, true, false))
+                .toList();
+        return order.isEmpty() ? items : new RowNode.Sort(items, order, kept);
     }
 }

@@ -72,6 +72,8 @@ public final class DefinitionBinder {
             return new Plan.CheckingTable(catalog.table(check.table())
                     .writable(check.table().position())
                     .name());
+        } else if (statement instanceof Statement.Analyze analyze) {
+            return new Plan.Analyzing(analyze.tables());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
             foreign.reason()
                     .ifPresentOrElse(

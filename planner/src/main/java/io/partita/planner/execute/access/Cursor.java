@@ -3,6 +3,7 @@ package io.partita.planner.execute.access;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Items or rows, one after another, for one thread; must be closed. */
@@ -61,6 +62,26 @@ public interface Cursor<T> extends AutoCloseable {
             @Override
             public void close() {
                 input.close();
+            }
+        };
+    }
+
+    /** The elements before the first one that fails a test. */
+    default Cursor<T> takeWhile(Predicate<T> test) {
+        Cursor<T> all = this;
+        return new Cursor<>() {
+            private boolean hasEnded;
+
+            @Override
+            public @Nullable T next() {
+                T next = hasEnded ? null : all.next();
+                hasEnded = next == null || !test.test(next);
+                return hasEnded ? null : next;
+            }
+
+            @Override
+            public void close() {
+                all.close();
             }
         };
     }

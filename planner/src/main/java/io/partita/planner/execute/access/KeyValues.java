@@ -12,9 +12,9 @@ import io.partita.engine.api.validation.KeyValidation;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.Spread;
 import org.jspecify.annotations.Nullable;
 
 /** Key values out of constant scalars. */
@@ -46,7 +46,7 @@ public final class KeyValues {
      */
     public static @Nullable AttributeValue candidate(
             KeyAttribute attribute, int maxBytes, Scalar scalar, @Nullable AttributeValue value) {
-        return Spread.isLookedUp(scalar) && !canBe(attribute, maxBytes, value) ? null : checked(attribute, value);
+        return !canBe(attribute, maxBytes, value) && LookedUp.isIn(scalar) ? null : checked(attribute, value);
     }
 
     private static boolean canBe(KeyAttribute attribute, int maxBytes, @Nullable AttributeValue value) {

@@ -70,6 +70,7 @@ public final class ShownRows {
             case CAPACITY -> new CapacityRows(catalog, store, argument).capacity();
             case HOT_KEYS -> new CapacityRows(catalog, store, argument).hotKeys();
             case PARTITIONS -> new CapacityRows(catalog, store, argument).partitions();
+            case STATISTICS -> StatisticsRows.of(argument, catalog);
             case NODES -> shown.nodes();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);

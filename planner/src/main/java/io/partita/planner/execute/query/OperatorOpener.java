@@ -16,7 +16,9 @@ import io.partita.planner.execute.query.operator.subqueries.RecursiveTuples;
 import io.partita.planner.execute.query.operator.tuples.Columns;
 import io.partita.planner.execute.query.operator.tuples.ListedTuples;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
+import io.partita.planner.execute.query.operator.tuples.RunByRun;
 import io.partita.planner.execute.query.operator.tuples.UnnestedTuples;
+import io.partita.planner.execute.query.operator.windows.GrowingWindow;
 import io.partita.planner.execute.query.operator.windows.WindowedTuples;
 import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.QualifiedCursor;
@@ -39,10 +41,12 @@ import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
+import io.partita.planner.model.plan.WindowCall;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -136,9 +140,10 @@ final class OperatorOpener {
         } else if (node instanceof RowNode.Project project) {
             return open(project.input(), demand).map(columns(project.outputs())::of);
         } else if (node instanceof RowNode.Qualify qualify) {
-            return new QualifiedCursor<>(
-                    open(qualify.input(), demand.ofUnknownItems()),
-                    row -> qualify.predicate().isTrue(row, context.arguments()));
+            Predicate<Row> test = row -> qualify.predicate().isTrue(row, context.arguments());
+            return qualify.ends()
+                    ? open(qualify.input(), demand.pageByPage()).takeWhile(test)
+                    : new QualifiedCursor<>(open(qualify.input(), demand.ofUnknownItems()), test);
         } else if (node instanceof RowNode.Sort sort) {
             return sorted(sort, demand);
         } else if (node instanceof RowNode.Limit limit) {
@@ -186,9 +191,14 @@ final class OperatorOpener {
             Demand rows = unnest.outer() ? demand : demand.ofUnknownItems();
             return new UnnestedTuples(open(unnest.input(), rows), unnest, context.arguments(), context.execution());
         } else if (node instanceof RowNode.Aggregate aggregate) {
-            return grouped(aggregate, demand.ofAllItems());
+            return aggregate.runs().isEmpty()
+                    ? grouped(aggregate, demand.ofAllItems())
+                    : new RunByRun(
+                            open(aggregate.input(), demand.ofUnknownItems()),
+                            columns(aggregate.runs()),
+                            run -> Grouping.open(aggregate, () -> run, context));
         } else if (node instanceof RowNode.Window window) {
-            return WindowedTuples.open(window, open(window.input(), demand.ofAllItems()), context);
+            return windowed(window, demand);
         } else if (node instanceof RowNode.SetOperation operation) {
             return SetOperations.open(operation, inputs(operation, demand), context.execution());
         } else if (node instanceof RowNode.Merge merge) {
@@ -207,6 +217,17 @@ final class OperatorOpener {
                     context.execution());
         }
         throw new IllegalArgumentException("no items come of " + node);
+    }
+
+    private Cursor<Row> windowed(RowNode.Window window, Demand demand) {
+        if (!window.isPresorted()) {
+            return WindowedTuples.open(window, open(window.input(), demand.ofAllItems()), context);
+        }
+        boolean grows = window.calls().stream().allMatch(WindowCall::looksOnlyBack);
+        return new RunByRun(
+                open(window.input(), demand.ofUnknownItems()),
+                columns(window.partition()),
+                run -> grows ? new GrowingWindow(window, run, context) : WindowedTuples.open(window, run, context));
     }
 
     /** What a lookup join finds by the keys of a batch. */

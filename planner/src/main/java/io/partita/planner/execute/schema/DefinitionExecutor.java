@@ -117,7 +117,7 @@ public final class DefinitionExecutor {
     private void truncate(Plan.TruncatingTable plan) {
         changes.truncate(plan.tables());
         for (String table : plan.tables()) {
-            catalog.samples().discard(table);
+            catalog.discardSamples(table);
             if (plan.restartsIdentity()) {
                 restartSequences(catalog.table(table));
             }
@@ -162,7 +162,7 @@ public final class DefinitionExecutor {
             catalog.invalidate(name);
         }
         if (!plan.rows().removed().isEmpty()) {
-            catalog.samples().discard(name);
+            catalog.discardSamples(name);
         }
     }
 

@@ -167,7 +167,7 @@ final class TableLifecycle {
         } finally {
             catalog.invalidate(plan.table());
         }
-        catalog.samples().discard(plan.table());
+        catalog.discardSamples(plan.table());
         owned.forEach(catalog.sequences()::drop);
         if (sequence != null && !isOfSource && !isShared(sequence)) {
             catalog.sequences().drop(sequence);

@@ -13,6 +13,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.statistics.StatisticsCache;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ final class CatalogCache {
     private final SampleCache<CollectionSizes> sampledCollections;
     private final TableSamples samples;
     private final CollectionSamples collections;
+    private final StatisticsCache statistics;
     private final Views views;
     private final UserTypes types;
     private final TableUpkeep upkeep;
@@ -68,6 +70,7 @@ final class CatalogCache {
         this.sampledCollections = new SampleCache<>(clock);
         this.samples = new TableSamples(store, clock, this::inBackground, version::incrementAndGet);
         this.collections = new CollectionSamples(store, sampledCollections);
+        this.statistics = new StatisticsCache(store, clock, REFRESH_MILLIS);
         this.types = new UserTypes(store, version::incrementAndGet);
         this.views = new Views(store, version::incrementAndGet);
         this.refreshAt = clock.millis() + REFRESH_MILLIS - LEAD_MILLIS;
@@ -94,6 +97,10 @@ final class CatalogCache {
 
     TableSamples samples() {
         return samples;
+    }
+
+    StatisticsCache statistics() {
+        return statistics;
     }
 
     CollectionSamples collections() {
@@ -343,6 +350,7 @@ final class CatalogCache {
     /** Counts written items, also before their commit, and returns the count since the last description. */
     long writes(String table, long items) {
         samples.wrote(table);
+        statistics.wrote(table, items);
         return written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
     }
 
@@ -406,12 +414,14 @@ final class CatalogCache {
             views.forget();
             types.forget();
             samples.forgetAll();
+            statistics.expireAll();
             sampledCollections.forgetAll();
         });
     }
 
     private void forgetSamples(String table) {
         samples.forget(table);
+        statistics.expire(table);
         sampledCollections.forget(table);
     }
 

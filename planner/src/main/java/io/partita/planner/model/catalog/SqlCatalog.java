@@ -24,6 +24,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.statistics.StatisticsCache;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -403,6 +404,21 @@ public final class SqlCatalog {
             }
             throw QueryException.of(failure);
         }
+    }
+
+    /** Drops what is known of the items of a table, because they are gone. */
+    public void discardSamples(String table) {
+        samples().discard(table);
+        statistics().forget(table);
+    }
+
+    public StatisticsCache statistics() {
+        return cache.statistics();
+    }
+
+    /** Whether a strong read of a global index may miss the latest writes. */
+    public boolean hasLaggingIndexes() {
+        return !store.capabilities().consistentIndexes();
     }
 
     /** A table of a plan as it was described last. Asks nobody. */

@@ -14,7 +14,8 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,13 @@ public record Arguments(
      * @param first the place in the batch of the first value of a key
      * @param rows the keys, all of one width
      */
-    public record Keys(int first, List<List<AttributeValue>> rows) {}
+    public record Keys(int first, List<List<AttributeValue>> rows) {
+        private boolean isReadBy(Scalar scalar) {
+            return scalar.has(part -> part instanceof Scalar.Argument argument
+                    && place(argument.slot()) >= first
+                    && place(argument.slot()) < first + rows.get(0).size());
+        }
+    }
 
     /** Arguments of something that does not ask for the time. */
     public Arguments(List<@Nullable AttributeValue> values) {
@@ -130,6 +137,21 @@ public record Arguments(
                 List.of(),
                 new CandidateSets(),
                 execution.warnsOfTypes() ? execution : null);
+    }
+
+    /** The same values for an estimate, which gives no warning and leaves long work to the execution. */
+    public Arguments unnoticed() {
+        return new Arguments(
+                values,
+                List.of(),
+                List.of(),
+                now,
+                zone,
+                Subqueries.NONE,
+                Arguments::refuseLongWork,
+                List.of(),
+                candidates,
+                null);
     }
 
     private static void refuseLongWork() {
@@ -279,19 +301,25 @@ public record Arguments(
         return value == null ? AttributeValue.nullValue() : value;
     }
 
-    /** The pairs of values that two slots below zero have in the keys of one join, or null if it is not one join's. */
-    public @Nullable Set<List<AttributeValue>> pairs(int slot, int other) {
-        for (Keys each : keys) {
-            int one = place(slot) - each.first();
-            int two = place(other) - each.first();
-            int width = each.rows().isEmpty() ? 0 : each.rows().get(0).size();
-            if (one >= 0 && one < width && two >= 0 && two < width) {
-                Set<List<AttributeValue>> pairs = new LinkedHashSet<>();
-                each.rows().forEach(row -> pairs.add(List.of(row.get(one), row.get(two))));
-                return pairs;
+    /** The arguments for each key of the joins that some scalars depend on. In each, the slots of those joins have one value. */
+    public List<Arguments> ofEachKey(Supplier<Stream<Scalar>> scalars) {
+        List<Arguments> each = List.of(this);
+        for (Keys join : keys) {
+            if (join.rows().size() > 1 && scalars.get().anyMatch(join::isReadBy)) {
+                each = each.stream()
+                        .flatMap(outer -> join.rows().stream().map(key -> outer.only(join.first(), key)))
+                        .toList();
             }
         }
-        return null;
+        return each;
+    }
+
+    private Arguments only(int first, List<AttributeValue> key) {
+        List<AttributeValue> slots = new ArrayList<>(batch);
+        for (int i = 0; i < key.size(); i++) {
+            slots.set(first + i, AttributeValue.of(List.of(key.get(i))));
+        }
+        return new Arguments(values, slots, List.of(), now, zone, subqueries, stopCheck, stages, candidates, execution);
     }
 
     private static int place(int slot) {

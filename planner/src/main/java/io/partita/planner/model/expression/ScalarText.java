@@ -85,10 +85,14 @@ public final class ScalarText {
     private String call(Scalar.Call call, int surrounding) {
         if ((call.function() instanceof KeyFunction || call.function() instanceof BoundFunction)
                 && arguments != null
-                && !Spread.isLookedUp(call)) {
+                && !LookedUp.isIn(call)) {
             return literal(call.evaluate(Row.EMPTY, arguments));
         }
+        if (call.function() instanceof LookedUp.OfSubquery subquery) {
+            return subquery.symbol();
+        }
         if (call.function().isImplicit()
+                || call.function() == LookedUp.VALUE
                 || call.function() == ScalarFunctions.TIME_ORDER
                 || call.function() == ScalarFunctions.TIME_FORM
                 || call.function() instanceof TimeKeys) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param ordered whether the rows come in the wanted order
  * @param presorted otherwise, by how many of its first terms they are sorted
  * @param considered all paths that were weighed
- * @param advice what would avoid a scan
+ * @param advice what would avoid a scan, or narrow a read by keys
+ * @param departure how it differs from the plain path
  */
 public record AccessChoice(
         AccessPath path,
@@ -25,7 +26,18 @@ public record AccessChoice(
         int presorted,
         Estimate estimate,
         List<Candidate> considered,
-        List<String> advice) {
+        List<String> advice,
+        Departure departure) {
+
+    /**
+     * What keeps a better path from changing what a program sees.
+     *
+     * @param replacesKeys whether the plain path reads by keys, so that the scan policy does not apply
+     * @param order the sort key in whose order the plain path returns the items of a document table, unless this one does too
+     */
+    public record Departure(boolean replacesKeys, List<Scalar> order) {
+        public static final Departure NONE = new Departure(false, List.of());
+    }
 
     public AccessChoice {
         projection = List.copyOf(projection);
@@ -35,6 +47,22 @@ public record AccessChoice(
 
     /** The same with another path to the same items. */
     public AccessChoice withPath(AccessPath other) {
-        return new AccessChoice(other, filter, remainder, projection, ordered, presorted, estimate, considered, advice);
+        return new AccessChoice(
+                other, filter, remainder, projection, ordered, presorted, estimate, considered, advice, departure);
+    }
+
+    /** The same, for items that have to be sorted by a sort key unless it is {@link #ordered}. */
+    public AccessChoice inOrderOf(List<Scalar> sortKey) {
+        return new AccessChoice(
+                path,
+                filter,
+                remainder,
+                projection,
+                true,
+                0,
+                estimate,
+                considered,
+                advice,
+                new Departure(departure.replacesKeys(), ordered ? List.of() : sortKey));
     }
 }

@@ -36,17 +36,14 @@ public sealed interface AccessPath {
         } else if (this instanceof UniqueLookup lookup) {
             return List.of(new Target(lookup.table(), null, true));
         } else if (this instanceof KeyQuery query) {
-            return List.of(new Target(query.table(), null));
+            return withRivals(new Target(query.table(), null));
         } else if (this instanceof IndexQuery query) {
-            return List.of(new Target(query.table(), query.index()));
+            return withRivals(new Target(query.table(), query.index()));
         } else if (this instanceof SegmentedScan scan) {
             return List.of(new Target(scan.table(), scan.index()));
         } else if (this instanceof KeyRange range) {
-            Target own = new Target(range.key().target().table(), range.key().index());
-            return range.rival() == null
-                    ? List.of(own)
-                    : Stream.concat(Stream.of(own), range.rival().choice().path().targets().stream())
-                            .toList();
+            return withRivals(
+                    new Target(range.key().target().table(), range.key().index()));
         } else if (this instanceof Union union) {
             return union.parts().stream()
                     .flatMap(part -> part.path().targets().stream())
@@ -57,6 +54,34 @@ public sealed interface AccessPath {
                         .flatMap(branch -> branch.targets().stream())
                         .toList()
                 : List.of();
+    }
+
+    private List<Target> withRivals(Target own) {
+        Rival rival = rival();
+        return rival == null
+                ? List.of(own)
+                : Stream.concat(
+                                Stream.of(own),
+                                rival.choices().stream().flatMap(choice -> choice.path().targets().stream()))
+                        .toList();
+    }
+
+    /** The paths that it races, or null. */
+    default @Nullable Rival rival() {
+        return null;
+    }
+
+    /** The same with other rivals. Only one query or range can race, so any other path stays as it is. */
+    default AccessPath withRival(@Nullable Rival other) {
+        return this;
+    }
+
+    /** Whether it reads entries or guards, and then their items by key. */
+    default boolean fetchesItems() {
+        return this instanceof UniqueLookup
+                || (this instanceof FanOut fanOut && fanOut.branches().get(0).fetchesItems())
+                || (this instanceof Union union
+                        && union.parts().stream().anyMatch(part -> part.path().fetchesItems()));
     }
 
     /** Whether no condition narrows it, so that only a limit ends it before the last entry of its table or index. */
@@ -116,7 +141,20 @@ public sealed interface AccessPath {
     }
 
     /** A range of one item collection of the table: Query. */
-    record KeyQuery(SqlTable table, QueryRange range, boolean ascending) implements AccessPath {}
+    record KeyQuery(
+            SqlTable table,
+            QueryRange range,
+            boolean ascending,
+            @Nullable Rival rival) implements AccessPath {
+        public KeyQuery(SqlTable table, QueryRange range, boolean ascending) {
+            this(table, range, ascending, null);
+        }
+
+        @Override
+        public KeyQuery withRival(@Nullable Rival other) {
+            return new KeyQuery(table, range, ascending, other);
+        }
+    }
 
     /**
      * A range of one item collection of an index: Query.
@@ -130,15 +168,21 @@ public sealed interface AccessPath {
             QueryRange range,
             boolean ascending,
             boolean fetchesItems,
-            @Nullable AccessChoice byGuard)
+            @Nullable AccessChoice byGuard,
+            @Nullable Rival rival)
             implements AccessPath {
         public IndexQuery(SqlTable table, String index, QueryRange range, boolean ascending, boolean fetchesItems) {
-            this(table, index, range, ascending, fetchesItems, null);
+            this(table, index, range, ascending, fetchesItems, null, null);
         }
 
         /** The same with the lookup of a unique value, which a strong read tries first where the index may lag. */
         public IndexQuery after(AccessChoice lookup) {
-            return new IndexQuery(table, index, range, ascending, fetchesItems, lookup);
+            return new IndexQuery(table, index, range, ascending, fetchesItems, lookup, rival);
+        }
+
+        @Override
+        public IndexQuery withRival(@Nullable Rival other) {
+            return new IndexQuery(table, index, range, ascending, fetchesItems, byGuard, other);
         }
     }
 
@@ -173,7 +217,7 @@ public sealed interface AccessPath {
     /**
      * A range of an ordered table or index, which may span partition keys.
      *
-     * @param rival null unless the range was chosen for its order, and another key serves the conditions
+     * @param rival null unless another key may turn out to be shorter
      */
     record KeyRange(
             OrderedKey key,
@@ -181,6 +225,7 @@ public sealed interface AccessPath {
             RangeOrder order,
             boolean fetchesItems,
             @Nullable Rival rival) implements AccessPath {
+        @Override
         public KeyRange withRival(@Nullable Rival other) {
             return new KeyRange(key, range, order, fetchesItems, other);
         }
@@ -192,12 +237,12 @@ public sealed interface AccessPath {
     }
 
     /**
-     * Another path to all rows of a range, in any order. Which of the two is shorter shows only as they are read.
+     * Other paths to all rows of a query or range, in any order. Which is the shortest shows only as they are read.
      *
-     * @param choice its projection has all that the statement, the condition and the order of the range read
+     * @param choices their projection has all that the statement, the condition and the order of the first path read
      * @param condition the whole predicate of the access
      */
-    record Rival(AccessChoice choice, Scalar condition) {}
+    record Rival(List<AccessChoice> choices, Scalar condition) {}
 
     /**
      * The alternatives of an OR, each with its own path and conditions. An item that two of them find is returned once.

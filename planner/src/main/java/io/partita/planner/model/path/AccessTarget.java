@@ -1,5 +1,6 @@
 package io.partita.planner.model.path;
 
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
@@ -10,13 +11,17 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.Presence;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,6 +112,20 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
         return index.key().attributes().stream()
                 .map(KeySchema.KeyAttribute::name)
                 .filter(attribute -> !isInEveryItem(attribute) && !Presence.isImplied(conjuncts, attribute))
+                .toList();
+    }
+
+    /** The conjuncts that a row meets if it has an entry. */
+    public List<Scalar> conditionOfEntries() {
+        Stream<Scalar> present = sparseBeyond(List.of()).stream()
+                .filter(attribute -> !key().nullable().contains(attribute))
+                .map(attribute ->
+                        ScalarFunctions.NOT.of(ScalarFunctions.IS_NULL.of(new Scalar.Attribute(Path.of(attribute)))));
+        return Stream.concat(
+                        present,
+                        PackedTerms.of(table, key()).values().stream()
+                                .map(KeyParts::condition)
+                                .filter(Objects::nonNull))
                 .toList();
     }
 

@@ -32,6 +32,16 @@ public record ColumnRange(List<List<Scalar>> equal, List<End> lows, List<End> hi
     /** An end of the range: the outermost of the cuts that the alternatives of one condition give. */
     public record End(List<Cut> cuts) {}
 
+    /** All values and bounds. */
+    public Stream<Scalar> scalars() {
+        return Stream.concat(
+                        equal.stream(),
+                        Stream.concat(lows.stream(), highs.stream())
+                                .flatMap(end -> end.cuts().stream())
+                                .map(Cut::values))
+                .flatMap(List::stream);
+    }
+
     public Reach reach() {
         for (int column = 0; column < equal.size(); column++) {
             if (!equal.get(column).contains(NULL)) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record KeyColumn(
         KeyPart part, KeyAttribute attribute, boolean isPacked, boolean mayBeCutOff, boolean holdsInstants) {
-    static KeyColumn plain(SqlTable table, KeyAttribute attribute, boolean isNullable) {
+    public static KeyColumn plain(SqlTable table, KeyAttribute attribute, boolean isNullable) {
         String name = attribute.name();
         Optional<Column> column = table.column(name);
         SqlType type = column.map(Column::type).orElse(SqlType.of(attribute.type()));

@@ -14,17 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param further of a multi-attribute key, the values of each attribute after the first and before that of sort
  * @param sort null if nothing is said that a key condition could say
  * @param consumed the conjuncts that say this and no more
+ * @param narrowing all conjuncts that the key follows, also those that have to be checked again
  */
 public record KeyMatch(
         List<Scalar> partitions,
         List<List<Scalar>> further,
         @Nullable Sort sort,
-        Set<Scalar> consumed) {
+        Set<Scalar> consumed,
+        Set<Scalar> narrowing) {
 
     public KeyMatch {
         partitions = List.copyOf(partitions);
         further = List.copyOf(further);
         consumed = Set.copyOf(consumed);
+        narrowing = Set.copyOf(narrowing);
     }
 
     /** What is said of the sort key. */
@@ -54,7 +57,7 @@ public record KeyMatch(
 
     /** How many values these are expected to be. */
     static int count(List<Scalar> values) {
-        return values.size() == 1 && isMany(values.get(0)) ? CostModel.SPREAD_VALUES : values.size();
+        return values.size() == 1 && isMany(values.get(0)) ? Estimate.SPREAD_VALUES : values.size();
     }
 
     /** Whether a value stands for many; the few keys that may name one time count as one. */

@@ -78,7 +78,31 @@ public final class KeyMatcher {
             }
             leading.add(one.values());
         }
-        return Optional.of(new KeyMatch(leading.get(0), leading.subList(1, leading.size()), sort, consumed));
+        return Optional.of(new KeyMatch(
+                leading.get(0),
+                leading.subList(1, leading.size()),
+                sort,
+                consumed,
+                narrowing(written, leading.size() + (sort == null ? 0 : 1), consumed)));
+    }
+
+    /** The conjuncts on so many leading attributes. Of several equalities, a key follows only one. */
+    private Set<Scalar> narrowing(List<Scalar> conjuncts, int attributes, Set<Scalar> consumed) {
+        Set<Scalar> narrowing = new HashSet<>(consumed);
+        narrowing.retainAll(conjuncts);
+        for (KeyAttribute attribute : key.attributes().subList(0, attributes)) {
+            KeyParts parts = packed.get(attribute.name());
+            if (parts != null) {
+                narrowing.addAll(new PackedTerms(conjuncts, known).narrowing(parts.parts()));
+                continue;
+            }
+            KeyAttributeTerms terms = new KeyAttributeTerms(conjuncts, attribute, known);
+            fewestValues(terms)
+                    .ifPresentOrElse(
+                            equality -> narrowing.add(equality.conjunct()),
+                            () -> terms.of(KeyTerm.class).forEach(term -> narrowing.add(term.conjunct())));
+        }
+        return narrowing;
     }
 
     /** A join that looked up by two attributes would query every pair of their values. */

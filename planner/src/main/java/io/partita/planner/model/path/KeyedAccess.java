@@ -38,6 +38,14 @@ public record KeyedAccess(List<KeyMatch> branches, Set<Scalar> consumed) {
         return ways;
     }
 
+    /** Whether one of its several branches reads all that the only branch of another way does. */
+    public boolean repeats(KeyedAccess other) {
+        return branches.size() > 1
+                && other.branches.size() == 1
+                && branches.stream()
+                        .anyMatch(branch -> other.branches.get(0).narrowing().containsAll(branch.narrowing()));
+    }
+
     /** Whether a conjunct is an OR whose alternatives may be read one by one. */
     public static boolean isSplittable(Scalar conjunct) {
         return conjunct instanceof Scalar.Call call

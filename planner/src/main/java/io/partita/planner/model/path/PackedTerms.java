@@ -73,17 +73,47 @@ public final class PackedTerms {
         return all;
     }
 
-    /** Equalities from the left, and then a range. */
-    private @Nullable Scalar implied(Scalar attribute, List<KeyPart> parts) {
-        List<List<Scalar>> choices = parts.stream()
+    /** The conjuncts of which the condition on a packed attribute is made. */
+    List<Scalar> narrowing(List<KeyPart> parts) {
+        List<List<Scalar>> choices = choices(parts);
+        int equal = areKeys(choices, parts)
+                ? parts.size()
+                : (int) choices.stream().takeWhile(KeyMatch::isOne).count();
+        List<Scalar> narrowing = new ArrayList<>();
+        for (int place = 0; place <= equal && place < parts.size(); place++) {
+            for (Scalar conjunct : conjuncts) {
+                PackedTerms alone = new PackedTerms(List.of(conjunct), known);
+                KeyPart part = parts.get(place);
+                if (place < equal
+                        ? alone.values(part).equals(choices.get(place))
+                        : alone.bound(part, List.of(), true) != null || alone.bound(part, List.of(), false) != null) {
+                    narrowing.add(conjunct);
+                }
+            }
+        }
+        return narrowing;
+    }
+
+    /** The values of the leading parts that have some. */
+    private List<List<Scalar>> choices(List<KeyPart> parts) {
+        return parts.stream()
                 .map(this::values)
                 .takeWhile(values -> !values.isEmpty())
                 .toList();
-        boolean spreads =
-                parts.size() > 1 && choices.stream().flatMap(List::stream).anyMatch(Spread::isSpread);
-        if (choices.size() == parts.size()
-                && !spreads
-                && (parts.size() == 1 || Combinations.count(choices) <= MOST_KEYS)) {
+    }
+
+    /** Whether the values make a list of whole keys. */
+    private static boolean areKeys(List<List<Scalar>> choices, List<KeyPart> parts) {
+        return choices.size() == parts.size()
+                && (parts.size() == 1
+                        || (choices.stream().flatMap(List::stream).noneMatch(Spread::isSpread)
+                                && Combinations.count(choices) <= MOST_KEYS));
+    }
+
+    /** Equalities from the left, and then a range. */
+    private @Nullable Scalar implied(Scalar attribute, List<KeyPart> parts) {
+        List<List<Scalar>> choices = choices(parts);
+        if (areKeys(choices, parts)) {
             List<Scalar> operands = new ArrayList<>(List.of(attribute));
             Combinations.of(choices).forEach(values -> operands.add(Packing.KEY.of(values)));
             return new Scalar.Call(

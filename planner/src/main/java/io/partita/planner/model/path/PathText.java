@@ -1,11 +1,7 @@
 package io.partita.planner.model.path;
 
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.RuleText;
-import io.partita.planner.model.path.QueryRange.SortRange;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** One line about a path, for EXPLAIN and for refusals. */
 public final class PathText {
@@ -20,10 +16,12 @@ public final class PathText {
             return "UniqueLookup " + lookup.constraint().name();
         } else if (path instanceof AccessPath.KeyQuery query) {
             return "KeyQuery " + query.table().name() + " ("
-                    + describe(query.table().description().definition().key(), query.range())
+                    + new KeyPathText(query.table(), value -> "?").of(null, query.range())
                     + ")";
         } else if (path instanceof AccessPath.IndexQuery query) {
-            return describe(query);
+            return "IndexQuery " + query.index() + " ("
+                    + new KeyPathText(query.table(), value -> "?").of(query.index(), query.range()) + ")"
+                    + (query.fetchesItems() ? ", then the items" : "");
         } else if (path instanceof AccessPath.FanOut fanOut) {
             return "FanOut of " + fanOut.branches().size() + ": "
                     + describe(fanOut.branches().get(0)) + (fanOut.branches().size() > 1 ? ", …" : "");
@@ -35,39 +33,6 @@ public final class PathText {
             return "SegmentedScan " + (scan.index() == null ? scan.table().name() : scan.index());
         }
         return "Nothing";
-    }
-
-    private static String describe(AccessPath.IndexQuery query) {
-        return query.table()
-                .description()
-                .definition()
-                .index(query.index())
-                .map(index -> "IndexQuery " + index.name() + " ("
-                        + describe(index.key(), query.range()) + ")"
-                        + (query.fetchesItems() ? ", then the items" : ""))
-                .orElse("IndexQuery " + query.index());
-    }
-
-    private static String describe(KeySchema key, QueryRange range) {
-        String equalities = key.attributes().stream()
-                .limit(range.values().size())
-                .map(attribute -> attribute.name() + " = ?")
-                .collect(Collectors.joining(", "));
-        KeyAttribute ranged = range.ranged(key);
-        return range.sort() == null || ranged == null
-                ? equalities
-                : equalities + ", " + ranged.name() + " " + describe(range.sort());
-    }
-
-    private static String describe(SortRange range) {
-        if (range instanceof QueryRange.Compare compare) {
-            return compare.comparator().symbol() + " ?";
-        } else if (range instanceof QueryRange.Times times && (times.low() == null || times.high() == null)) {
-            return times.low() == null ? "<= ?" : ">= ?";
-        } else if (range instanceof QueryRange.Times times && times.low().equals(times.high())) {
-            return "= ?";
-        }
-        return range instanceof QueryRange.BeginsWith ? "begins_with ?" : "BETWEEN ? AND ?";
     }
 
     /** Units without needless digits: {@code 0.5}, {@code 120}. */

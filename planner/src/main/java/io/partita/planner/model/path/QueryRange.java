@@ -6,6 +6,7 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,21 @@ public record QueryRange(
         return further.isEmpty()
                 ? List.of(partition)
                 : Stream.concat(Stream.of(partition), further.stream()).toList();
+    }
+
+    /** All values and bounds. */
+    public Stream<Scalar> scalars() {
+        Stream<Scalar> bounds = Stream.empty();
+        if (sort instanceof Compare compare) {
+            bounds = Stream.of(compare.value());
+        } else if (sort instanceof Between between) {
+            bounds = Stream.of(between.low(), between.high());
+        } else if (sort instanceof BeginsWith begins) {
+            bounds = Stream.of(begins.prefix());
+        } else if (sort instanceof Times times) {
+            bounds = Stream.of(times.low(), times.high()).filter(Objects::nonNull);
+        }
+        return Stream.concat(values().stream(), bounds);
     }
 
     /** How many leading attributes of the key have one value. */

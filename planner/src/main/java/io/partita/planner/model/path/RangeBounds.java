@@ -52,7 +52,13 @@ public final class RangeBounds {
 
     /** The ranges of the store, which do not overlap. A range of NULLs has its place in the order of the path. */
     public static List<OrderedRange> of(AccessPath.KeyRange path, Arguments arguments) {
-        return new RangeBounds(path, arguments).ranges();
+        List<Arguments> rows = arguments.ofEachKey(path.range()::scalars);
+        return rows.size() == 1
+                ? new RangeBounds(path, arguments).ranges()
+                : rows.stream()
+                        .flatMap(row -> new RangeBounds(path, row).ranges().stream())
+                        .distinct()
+                        .toList();
     }
 
     /**

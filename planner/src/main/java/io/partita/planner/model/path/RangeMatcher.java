@@ -32,9 +32,10 @@ public final class RangeMatcher {
     private final List<End> lows = new ArrayList<>();
     private final List<End> highs = new ArrayList<>();
     private final Set<Scalar> consumed = new HashSet<>();
+    private final Set<Scalar> narrowing = new HashSet<>();
 
-    /** A range, and the conjuncts that hold for each of its entries. */
-    public record Match(ColumnRange range, Set<Scalar> consumed) {}
+    /** A range, the conjuncts that hold for each of its entries, and all that it follows. */
+    public record Match(ColumnRange range, Set<Scalar> consumed, Set<Scalar> narrowing) {}
 
     private RangeMatcher(OrderedKey key, List<Scalar> conjuncts, KnownValues known) {
         this.columns = key.columns();
@@ -53,13 +54,15 @@ public final class RangeMatcher {
         for (KeyColumn column : columns) {
             if (!takeEquality(column)) {
                 for (Scalar conjunct : conjuncts) {
-                    excludesNull |=
-                            takeBounds(column, conjunct) || takeRowBound(conjunct) || takeNotNull(column, conjunct);
+                    if (takeBounds(column, conjunct) || takeRowBound(conjunct) || takeNotNull(column, conjunct)) {
+                        excludesNull = true;
+                        narrowing.add(conjunct);
+                    }
                 }
                 break;
             }
         }
-        return new Match(new ColumnRange(equal, lows, highs, excludesNull), consumed);
+        return new Match(new ColumnRange(equal, lows, highs, excludesNull), consumed, narrowing);
     }
 
     private boolean takeEquality(KeyColumn column) {
@@ -72,6 +75,7 @@ public final class RangeMatcher {
         }
         List<Scalar> values = values(column, conjunct);
         equal.add(values);
+        narrowing.add(conjunct);
         if (values.contains(ColumnRange.NULL)
                 ? !column.isPacked()
                         && operandsOf(conjunct, ScalarFunctions.IS_NULL).size() == 1

@@ -81,12 +81,8 @@ public final class RangeText {
 
     private String bound(ColumnRange.Cut cut, String operator) {
         int first = range.equal().size();
-        return row(columns.subList(first, first + cut.values().size()))
+        return KeyPathText.row(columns.subList(first, first + cut.values().size()))
                 + operator
-                + row(cut.values().stream().map(values).toList());
-    }
-
-    private static String row(List<String> texts) {
-        return texts.size() == 1 ? texts.get(0) : "(" + String.join(", ", texts) + ")";
+                + KeyPathText.row(cut.values().stream().map(values).toList());
     }
 }

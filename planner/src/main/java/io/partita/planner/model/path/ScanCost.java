@@ -27,12 +27,10 @@ public record ScanCost(double units, double items, @Nullable Double minute) {
         CostModel cost = new CostModel(consistent);
         IndexDefinition index = index(scan, table).orElse(null);
         AccessTarget target = index == null ? AccessTarget.of(table) : AccessTarget.of(table, index);
-        Estimate entries = cost.scan(target);
-        Estimate whole =
-                scan.fetchesItems() ? cost.fetching(entries, table.description().size()) : entries;
+        double items = (double) target.size().items();
         return new ScanCost(
-                whole.readUnits(),
-                entries.rows(),
+                cost.range(target, items) + cost.lookups(table.description().size(), scan.fetchesItems() ? items : 0),
+                items,
                 minute(table.description().definition().settings(), index));
     }
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Dependents;
 import io.partita.parser.syntax.Statement.ExplainFormat;
@@ -372,6 +373,9 @@ public sealed interface Plan {
     /** What SHOW and DESCRIBE print. */
     record Showing(Subject subject, @Nullable String argument) implements Plan {}
 
+    /** ANALYZE of some tables, or of all if it names none. They are looked for when it runs. */
+    record Analyzing(List<Identifier> tables) implements Plan {}
+
     /** What DESCRIBE prints of a view. */
     record Describing(List<Column> columns) implements Plan {
         public Describing {
@@ -390,6 +394,7 @@ public sealed interface Plan {
         BACKUPS,
         CAPACITY,
         HOT_KEYS,
+        STATISTICS,
         PARTITIONS,
         NODES,
         REPLICAS,

@@ -110,8 +110,16 @@ public sealed interface RowNode {
         }
     }
 
-    /** The rows for which the predicate is true. */
-    record Qualify(RowNode input, Scalar predicate) implements RowNode {}
+    /**
+     * The rows for which the predicate is true.
+     *
+     * @param ends whether it is true of no row after the first one that fails it
+     */
+    record Qualify(RowNode input, Scalar predicate, boolean ends) implements RowNode {
+        public Qualify(RowNode input, Scalar predicate) {
+            this(input, predicate, false);
+        }
+    }
 
     /**
      * Tuples of both sides; of the left side alone for SEMI and ANTI. The right side is held in memory, by its keys;
@@ -120,6 +128,7 @@ public sealed interface RowNode {
      * @param leftWidth columns of the left tuples
      * @param rightWidth columns of the right tuples
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
+     * @param partners how many right rows are expected to have the keys of a left one
      */
     record HashJoin(
             JoinKind kind,
@@ -128,8 +137,20 @@ public sealed interface RowNode {
             int leftWidth,
             int rightWidth,
             List<JoinKey> keys,
-            @Nullable Scalar condition)
+            @Nullable Scalar condition,
+            double partners)
             implements RowNode {
+        public HashJoin(
+                JoinKind kind,
+                RowNode left,
+                RowNode right,
+                int leftWidth,
+                int rightWidth,
+                List<JoinKey> keys,
+                @Nullable Scalar condition) {
+            this(kind, left, right, leftWidth, rightWidth, keys, condition, 1);
+        }
+
         public HashJoin {
             keys = List.copyOf(keys);
         }
@@ -148,6 +169,7 @@ public sealed interface RowNode {
      * @param keys all equalities, over the left tuple and the right tuple
      * @param condition beside the keys, over the left columns and behind them the right ones; or null
      * @param keepsOrder whether the rows must come in the order of the left ones
+     * @param hasBounds whether some of the values are bounds. Their ranges may overlap, so a batch has one key
      */
     record LookupJoin(
             JoinKind kind,
@@ -158,7 +180,8 @@ public sealed interface RowNode {
             int rightWidth,
             List<JoinKey> keys,
             @Nullable Scalar condition,
-            boolean keepsOrder)
+            boolean keepsOrder,
+            boolean hasBounds)
             implements RowNode {
         public LookupJoin {
             lookups = List.copyOf(lookups);
@@ -172,8 +195,10 @@ public sealed interface RowNode {
      *
      * @param sets GROUPING SETS: the places of the keys of each, the others are NULL in its groups; none for one set of
      *     all keys
+     * @param runs functions of the keys by which the input is sorted, so that each run of equal rows is grouped by itself; or none
      */
-    record Aggregate(RowNode input, List<Scalar> keys, List<List<Integer>> sets, List<AggregateCall> calls)
+    record Aggregate(
+            RowNode input, List<Scalar> keys, List<List<Integer>> sets, List<AggregateCall> calls, List<Scalar> runs)
             implements RowNode {
         public Aggregate {
             keys = List.copyOf(keys);
@@ -183,7 +208,7 @@ public sealed interface RowNode {
 
         /** Groups of one set of all keys. */
         public Aggregate(RowNode input, List<Scalar> keys, List<AggregateCall> calls) {
-            this(input, keys, List.of(), calls);
+            this(input, keys, List.of(), calls, List.of());
         }
     }
 
@@ -232,8 +257,15 @@ public sealed interface RowNode {
      * and the order.
      *
      * @param width columns of the input's tuples
+     * @param isPresorted whether the input comes partition by partition, each in the order, so that a limit can end it
      */
-    record Window(RowNode input, int width, List<Scalar> partition, List<SortTerm> order, List<WindowCall> calls)
+    record Window(
+            RowNode input,
+            int width,
+            List<Scalar> partition,
+            List<SortTerm> order,
+            List<WindowCall> calls,
+            boolean isPresorted)
             implements RowNode {
         public Window {
             partition = List.copyOf(partition);

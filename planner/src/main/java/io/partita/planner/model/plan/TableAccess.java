@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param consistent by hint; null leaves it to the session
  * @param estimate what the path is expected to cost
  * @param considered all paths that were weighed, the chosen one among them
- * @param advice what would avoid a scan: a key condition or index to add; empty for other paths
+ * @param advice what would avoid a scan: a key condition or index to add. For a read by keys, an index that would narrow it
  * @param hints what the statement itself says about scans and budgets
  */
 public record TableAccess(

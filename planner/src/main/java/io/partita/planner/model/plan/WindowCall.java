@@ -1,8 +1,10 @@
 package io.partita.planner.model.plan;
 
+import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.WindowFunction;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +22,27 @@ public record WindowCall(
         @Nullable Scalar filter,
         boolean ignoreNulls,
         Frame frame) {
+    /** The functions that count the rows up to their own. */
+    public static final Set<WindowFunction> RANKS =
+            Set.of(RankingFunction.ROW_NUMBER, RankingFunction.RANK, RankingFunction.DENSE_RANK);
+
     public WindowCall {
         operands = List.copyOf(operands);
+    }
+
+    /** Whether its result needs no row after the last peer of its own. */
+    public boolean looksOnlyBack() {
+        boolean endsAtRow =
+                frame.end().kind() == FrameBoundKind.CURRENT_ROW || frame.end().kind() == FrameBoundKind.PRECEDING;
+        if (!(function instanceof RankingFunction ranking)) {
+            return endsAtRow;
+        }
+        return switch (ranking) {
+            case ROW_NUMBER, RANK, DENSE_RANK -> true;
+            case LAG -> operands.size() == 1;
+            case FIRST_VALUE, LAST_VALUE, NTH_VALUE -> endsAtRow;
+            case PERCENT_RANK, CUME_DIST, NTILE, LEAD -> false;
+        };
     }
 
     /** Which rows around a row a window function sees. */

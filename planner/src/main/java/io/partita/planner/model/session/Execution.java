@@ -45,6 +45,7 @@ public final class Execution extends CallLimit {
     private @Nullable Object catalogState;
     private volatile boolean cancelled;
     private volatile boolean isOnTrial;
+    private final AtomicLong effects = new AtomicLong();
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
     private @Nullable Set<Warning> warned;
@@ -236,6 +237,19 @@ public final class Execution extends CallLimit {
         if (isOnTrial) {
             throw new QueryException(QueryErrorCode.CANCELLED, "the query cannot be run on trial");
         }
+        countEffect();
+    }
+
+    /** Notes a write or another effect, after which the statement cannot simply begin again. */
+    public void countEffect() {
+        effects.incrementAndGet();
+        if (parent != null) {
+            parent.countEffect();
+        }
+    }
+
+    public long effects() {
+        return effects.get();
     }
 
     /** Adds one request. */
@@ -462,6 +476,9 @@ public final class Execution extends CallLimit {
 
         /** The statement means something else in the next edition. A connection reports each such difference once. */
         public static final String OLDER_EDITION = "01P60";
+
+        /** A read by keys has discarded nearly all of many items. */
+        public static final String DISCARDED_ITEMS = "01P61";
 
         public static Warning withoutEffect(String words) {
             return new Warning(

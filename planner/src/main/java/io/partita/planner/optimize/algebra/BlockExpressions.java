@@ -146,8 +146,9 @@ final class BlockExpressions {
         } else if (field instanceof BoundField.Rows rows) {
             return executed(field, rows.query(), Form.ROWS);
         } else if (field instanceof BoundField.Exists exists) {
-            return isJoined(place, 1)
-                    ? RexSubQuery.exists(joined(exists.query()))
+            RelNode rows = isJoined(place, 1) ? joined(exists.query()) : null;
+            return rows != null && !isPlannedApart(rows, false)
+                    ? RexSubQuery.exists(rows)
                     : executed(field, exists.query(), Form.EXISTS);
         } else if (field instanceof BoundField.In in) {
             return isJoined(place, in.operands())
@@ -163,10 +164,18 @@ final class BlockExpressions {
     private RexNode value(BoundField.Value value, SubqueryPlace place) {
         RelNode rows = subqueries == SubqueryStrategy.ROW_BY_ROW ? null : joined(value.query());
         boolean isExecuted = rows == null
+                || isPlannedApart(rows, subqueries == SubqueryStrategy.OF_CONDITIONS)
                 || (place == SubqueryPlace.PERHAPS
                         && !isOneRow(rows)
                         && RelOptUtil.getVariablesUsed(rows).isEmpty());
         return isExecuted ? executed(value, value.query(), Form.VALUE) : onlyValue(rows);
+    }
+
+    private boolean isPlannedApart(RelNode rows, boolean mayBeBound) {
+        RelationPlanner planner = block.tree().planner();
+        return RelOptUtil.getVariablesUsed(rows).isEmpty()
+                ? mayBeBound && planner.plansApart(OwnPlan.OF_BOUNDS)
+                : planner.plansApart(OwnPlan.OF_CORRELATED);
     }
 
     private RexNode onlyValue(RelNode rows) {

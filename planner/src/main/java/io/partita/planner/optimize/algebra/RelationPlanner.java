@@ -8,7 +8,6 @@ import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.conversion.LeafAccess;
 import io.partita.planner.optimize.algebra.conversion.LookedUpSubtrees;
@@ -17,6 +16,8 @@ import io.partita.planner.optimize.algebra.conversion.RelationConversion.Convert
 import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
+import io.partita.planner.optimize.estimate.Estimator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,7 +40,7 @@ public final class RelationPlanner {
     private static final int MOST_WEIGHED_TABLES = 8;
 
     private final RelOptCluster cluster = Rewrites.cluster();
-    private final KnownValues known;
+    private final Estimator estimator;
     private final SessionOptions options;
     private final boolean readsOnce;
     private final @Nullable String fallback;
@@ -49,11 +50,20 @@ public final class RelationPlanner {
     private int numbers;
     private double units;
 
+    /** The units of one run of each correlated subquery. */
+    private double unitsOfRun;
+
+    private final Set<OwnPlan> ownPlans;
+    private final Set<OwnPlan> offered = EnumSet.noneOf(OwnPlan.class);
+
     /** The query of the statement, and how many of its rows are taken; null for all. */
     private record WantedRows(BoundRelation query, @Nullable Long taken) {}
 
     /** A plan of the statement, and its expected read units. */
-    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans) {}
+    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans, Set<OwnPlan> offered) {}
+
+    /** What is planned apart from the query that uses it. */
+    private record Apart(Set<CommonIdentity> computedOnce, Set<OwnPlan> subqueries) {}
 
     /**
      * A planner of one statement.
@@ -61,13 +71,10 @@ public final class RelationPlanner {
      * @param fallback why no subquery becomes a join; null if they do where that is possible
      */
     private RelationPlanner(
-            KnownValues known,
-            SessionOptions options,
-            boolean readsOnce,
-            Set<CommonIdentity> computedOnce,
-            @Nullable String fallback) {
-        this.commonPlans = new CommonPlans(this, computedOnce);
-        this.known = known;
+            Estimator estimator, SessionOptions options, boolean readsOnce, Apart apart, @Nullable String fallback) {
+        this.commonPlans = new CommonPlans(this, apart.computedOnce());
+        this.ownPlans = apart.subqueries();
+        this.estimator = estimator;
         this.options = options;
         this.readsOnce = readsOnce;
         this.fallback = fallback;
@@ -85,11 +92,11 @@ public final class RelationPlanner {
             BoundRelation.Query query,
             boolean readsOnce,
             @Nullable Long taken,
-            KnownValues known,
+            Estimator estimator,
             SessionOptions options) {
         try {
             return new Plan.Reading(
-                    rows(new WantedRows(query.relation(), taken), readsOnce, known, options),
+                    rows(new WantedRows(query.relation(), taken), readsOnce, estimator, options),
                     query.columns(),
                     query.star() != null);
         } catch (RuntimeException failure) {
@@ -99,10 +106,10 @@ public final class RelationPlanner {
         }
     }
 
-    /** Computes a common table once if that costs fewer read units than planning it within each use. */
-    private static RowNode rows(WantedRows wanted, boolean readsOnce, KnownValues known, SessionOptions options) {
+    /** Computes a common table once if that costs fewer read units than planning it within each use. Subqueries are weighed in the same way. */
+    private static RowNode rows(WantedRows wanted, boolean readsOnce, Estimator estimator, SessionOptions options) {
         Set<CommonIdentity> once = Set.of();
-        WeighedPlan inline = weighed(wanted, readsOnce, once, known, options);
+        WeighedPlan inline = weighed(wanted, readsOnce, new Apart(once, Set.of()), estimator, options);
         WeighedPlan best = inline;
         int weighed = 0;
         for (CommonIdentity table : inline.commonPlans().repeated()) {
@@ -110,10 +117,21 @@ public final class RelationPlanner {
             if (isRandom || weighed++ < MOST_WEIGHED_TABLES) {
                 Set<CommonIdentity> more =
                         Stream.concat(once.stream(), Stream.of(table)).collect(Collectors.toSet());
-                WeighedPlan other = weighed(wanted, readsOnce, more, known, options);
+                WeighedPlan other = weighed(wanted, readsOnce, new Apart(more, Set.of()), estimator, options);
                 if (isRandom || other.units() < best.units()) {
                     best = other;
                     once = more;
+                }
+            }
+        }
+        Set<OwnPlan> own = Set.of();
+        for (OwnPlan kind : inline.offered()) {
+            if (kind.mayImprove(estimator)) {
+                Set<OwnPlan> more = Stream.concat(own.stream(), Stream.of(kind)).collect(Collectors.toSet());
+                WeighedPlan other = weighed(wanted, readsOnce, new Apart(once, more), estimator, options);
+                if (kind.improves(other.rows(), other.units(), best.units())) {
+                    best = other;
+                    own = more;
                 }
             }
         }
@@ -121,18 +139,14 @@ public final class RelationPlanner {
     }
 
     private static WeighedPlan weighed(
-            WantedRows wanted,
-            boolean readsOnce,
-            Set<CommonIdentity> computedOnce,
-            KnownValues known,
-            SessionOptions options) {
+            WantedRows wanted, boolean readsOnce, Apart apart, Estimator estimator, SessionOptions options) {
         try {
-            return new RelationPlanner(known, options, readsOnce, computedOnce, null).statement(wanted);
+            return new RelationPlanner(estimator, options, readsOnce, apart, null).statement(wanted);
         } catch (QueryException refused) {
             if (refused.code() != QueryErrorCode.NOT_SUPPORTED_YET) {
                 throw refused;
             }
-            return new RelationPlanner(known, options, readsOnce, computedOnce, refused.getMessage()).statement(wanted);
+            return new RelationPlanner(estimator, options, readsOnce, apart, refused.getMessage()).statement(wanted);
         }
     }
 
@@ -142,8 +156,9 @@ public final class RelationPlanner {
                 subqueries.isEmpty()
                         ? rows.node()
                         : new RowNode.WithSubqueries(rows.node(), List.copyOf(subqueries.values()), fallback),
-                units + rows.units(),
-                commonPlans);
+                units + unitsOfRun * OwnPlan.runs(rows.node(), rows.rows()) + rows.units(),
+                commonPlans,
+                offered);
     }
 
     /**
@@ -159,8 +174,12 @@ public final class RelationPlanner {
             BoundRelation query, @Nullable OuterQuery around, boolean isRepeated, @Nullable Long taken) {
         RelNode ready = ready(new RelationTree(this).build(query, around));
         return new RelationConversion(
-                        new LeafAccess(known, options, isRepeated),
-                        LookedUpSubtrees.outermost(known, options, names(around).size()))
+                        new LeafAccess(
+                                estimator,
+                                options,
+                                isRepeated && (around == null || !names(around).isEmpty())),
+                        LookedUpSubtrees.outermost(
+                                estimator, options, names(around).size()))
                 .convert(ready, taken);
     }
 
@@ -176,6 +195,7 @@ public final class RelationPlanner {
      * @return its number
      */
     int add(BoundRelation query, SubqueryFunction.Form form, OuterQuery around) {
+        estimator.noteDeparture();
         int number = nextNumber();
         Converted rows = convert(query, around, true);
         add(new RowNode.Subquery(number, form, names(around), rows.node()), rows.units());
@@ -184,7 +204,17 @@ public final class RelationPlanner {
 
     void add(RowNode.Subquery subquery, double itsUnits) {
         subqueries.put(subquery.number(), subquery);
-        units += itsUnits;
+        if (subquery.outer().isEmpty()) {
+            units += itsUnits;
+        } else {
+            unitsOfRun += itsUnits;
+        }
+    }
+
+    /** Whether a subquery of this kind gets a plan of its own, although it could become a join. */
+    boolean plansApart(OwnPlan kind) {
+        offered.add(kind);
+        return ownPlans.contains(kind);
     }
 
     int nextNumber() {

@@ -11,7 +11,9 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.IndexBuckets;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
@@ -19,14 +21,17 @@ import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Candidate;
 import io.partita.planner.model.path.ComputedTimes;
 import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.path.KeyColumn;
 import io.partita.planner.model.path.KeyMatcher;
 import io.partita.planner.model.path.KeyedAccess;
 import io.partita.planner.model.path.OrderedKey;
 import io.partita.planner.model.path.PackedTerms;
+import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
+import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.estimate.Latitude;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -39,26 +44,32 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses how a statement reaches a table: the cheapest path by estimated read units, then by round trips, by the
- * arithmetic of {@link io.partita.planner.model.path.CostModel}.
+ * Chooses how a statement reaches a table. It finds the possible paths, and {@link PathRanking} ranks them.
  *
  * <p>A scan is chosen only where no key serves, whatever the estimates say: they may be old, and a path by a key stays
- * cheap as the table grows. For the same reason the narrower {@link Reach} wins among keys.
+ * cheap as the table grows.
  * An index stands for the table only if it holds every item that qualifies.
  */
 public final class AccessPathChooser {
     /** An index with this share of the rows, or less, is scanned rather than a range without two bounds is read. */
     private static final double SMALL_INDEX = 0.1;
 
+    private static final int MOST_RIVALS = 3;
+
     private final AccessRequest request;
-    private final KnownValues known;
+    private final Estimator estimator;
     private final PathWeighing weighing;
+
+    /** Whether the request is one alternative of an OR. */
+    private final boolean isOfUnion;
+
     private final List<Candidate> passedOver = new ArrayList<>();
 
-    private AccessPathChooser(AccessRequest request, KnownValues known) {
+    private AccessPathChooser(AccessRequest request, Estimator estimator, boolean isOfUnion) {
+        this.isOfUnion = isOfUnion;
         this.request = request;
-        this.known = known;
-        this.weighing = new PathWeighing(request);
+        this.estimator = estimator;
+        this.weighing = new PathWeighing(request, estimator);
     }
 
     /**
@@ -66,63 +77,19 @@ public final class AccessPathChooser {
      *
      * @throws io.partita.planner.model.error.QueryException if an index that a hint asks for cannot serve
      */
-    public static AccessChoice choose(AccessRequest request, KnownValues known) {
-        AccessChoice choice = ofOneKey(request, known);
-        Reach reach = choice.path().reach();
-        boolean mayUnite = reach != Reach.EQUALITY
-                && !request.rules().namedOnly()
-                && !request.rules().wantsSegments()
-                && request.index() == null
-                && request.rules().onlyIndex() == null;
-        return mayUnite
-                ? new UnionPaths(request, part -> ofOneKey(part, known))
-                        .narrowerThan(reach)
-                        .orElseGet(() -> withRival(choice, request, known))
-                : choice;
+    public static AccessChoice choose(AccessRequest request, Estimator estimator) {
+        return choose(request, estimator, false);
     }
 
-    /** A limit ends a range early only if the other conditions keep many of its rows. If they keep few, their own key finds those sooner. */
-    private static AccessChoice withRival(AccessChoice choice, AccessRequest request, KnownValues known) {
-        if (request.rows() == null
-                || !(choice.path() instanceof AccessPath.KeyRange range)
-                || range.order().terms().isEmpty()
-                || range.fetchesItems()
-                || request.conjuncts().stream().anyMatch(Scalar::isVolatile)) {
-            return choice;
-        }
-        Set<String> bounded = AttributePaths.of(range.key().columns().stream()
-                        .limit(range.range().width())
-                        .map(column -> column.part().value())
-                        .toList())
-                .attributes();
-        List<Scalar> others = request.conjuncts().stream()
-                .filter(conjunct -> !bounded.containsAll(
-                        AttributePaths.of(List.of(conjunct)).attributes()))
-                .toList();
-        AccessTarget target = range.key().target();
-        AttributePaths read = request.output()
-                .plus(request.ordering())
-                .plus(AttributePaths.of(request.conjuncts()))
-                .plus(keys(target));
-        if (others.isEmpty() || !target.covers(read)) {
-            return choice;
-        }
-        AccessChoice rival = choose(request.part(others, read), known);
-        return rival.path().reach() == Reach.ALL
-                ? choice
-                : choice.withPath(range.withRival(
-                        new AccessPath.Rival(rival, PredicateSimplifier.conjunction(request.conjuncts()))));
-    }
-
-    private static AccessChoice ofOneKey(AccessRequest request, KnownValues known) {
+    private static AccessChoice choose(AccessRequest request, Estimator estimator, boolean isOfUnion) {
         if (request.rows() != null && request.rows() == 0) {
             return nothing("LIMIT 0");
         }
-        AccessRequest inverted = request.with(KeyInversion.apply(request.table(), request.conjuncts(), known));
-        return new Contradictions(known, rangedAttributes(request.table()))
+        AccessRequest inverted = request.with(KeyInversion.apply(request.table(), request.conjuncts(), estimator));
+        return new Contradictions(estimator, rangedAttributes(request.table()))
                 .find(inverted.conjuncts())
                 .map(AccessPathChooser::nothing)
-                .orElseGet(() -> new AccessPathChooser(inverted, known).choose());
+                .orElseGet(() -> new AccessPathChooser(inverted, estimator, isOfUnion).choose());
     }
 
     private static Set<String> rangedAttributes(SqlTable table) {
@@ -152,45 +119,151 @@ public final class AccessPathChooser {
                 0,
                 Estimate.NOTHING,
                 List.of(chosen),
-                List.of());
+                List.of(),
+                AccessChoice.Departure.NONE);
     }
 
     private AccessChoice choose() {
-        List<CostedPath> keyed = new ArrayList<>();
-        List<CostedPath> scans = new ArrayList<>();
-        for (AccessTarget target : targets()) {
-            keyed.addAll(byKey(target));
-            if (isComplete(target)) {
-                scans.add(weighing.scan(target));
-            }
-        }
-        UniquePaths.of(request, known).forEach(lookup -> keyed.add(weighing.unique(lookup)));
-        keyed.removeIf(path -> path.path().reach() == Reach.OPEN
-                && scans.stream().anyMatch(scan -> isMuchSmaller(scan.target(), path.target())));
-        Optional<CostedPath> byKey = keyed.stream().min(CostedPath.BEST_FIRST);
-        CostedPath chosen = byKey.orElseGet(() -> cheapestScan(scans));
+        List<AccessTarget> targets = targets();
+        List<CostedPath> keyed = keyed(targets);
+        List<CostedPath> contenders = keyed.isEmpty()
+                ? List.of(cheapestScan(targets))
+                : new PathRanking(request, estimator).contenders(keyed);
+        CostedPath chosen = contenders.get(0);
+        CostedPath plain = keyed.stream().min(CostedPath.BEST_FIRST).orElse(chosen);
         checkEntries(chosen);
-        Optional<String> contradiction = new Contradictions(known, chosen.rangedAttributes()).find(request.conjuncts());
+        Optional<String> contradiction =
+                new Contradictions(estimator, chosen.rangedAttributes()).find(request.conjuncts());
         if (contradiction.isPresent()) {
             return nothing(contradiction.get());
+        } else if (!chosen.equals(plain)) {
+            estimator.noteDeparture();
+            List<OrderTerm> relied = reliedOrder(plain, chosen);
+            if (!relied.isEmpty()) {
+                return choose(request.orderedBy(relied), estimator)
+                        .inOrderOf(relied.stream().map(OrderTerm::value).toList());
+            }
         }
-        AccessChoice choice = choice(chosen, byKey.isPresent() ? keyed : List.of(chosen));
-        return choice.path() instanceof AccessPath.IndexQuery query
-                        && request.rules().consistentUnits()
-                ? UniquePaths.ofOneValue(request, known)
-                        .map(weighing::unique)
-                        .map(lookup -> choice.withPath(query.after(choice(lookup, List.of(lookup)))))
-                        .orElse(choice)
+        AccessChoice choice = choice(
+                chosen,
+                keyed,
+                plain.path().reach() == Reach.EQUALITY && chosen.path().reach() != Reach.EQUALITY);
+        if (choice.path() instanceof AccessPath.IndexQuery query
+                && request.rules().consistentUnits()) {
+            Optional<CostedPath> guarded =
+                    UniquePaths.ofOneValue(request, estimator).map(weighing::unique);
+            if (guarded.isPresent()) {
+                return choice.withPath(query.after(choice(guarded.get(), List.of(), false)));
+            }
+        }
+        return keyed.size() > 1 && isDoubtful(chosen)
+                ? choice.withPath(chosen.path().withRival(rival(chosen)))
                 : choice;
+    }
+
+    private List<CostedPath> keyed(List<AccessTarget> targets) {
+        List<CostedPath> keyed = new ArrayList<>();
+        targets.forEach(target -> keyed.addAll(byKey(target)));
+        UniquePaths.of(request.with(weighing.keyConjuncts()), estimator)
+                .forEach(lookup -> keyed.add(weighing.unique(lookup)));
+        keyed.removeIf(path -> path.path().reach() == Reach.OPEN
+                && targets.stream().anyMatch(scanned -> isComplete(scanned) && isMuchSmaller(scanned, path.target())));
+        PathRules rules = request.rules();
+        if (!isOfUnion
+                && keyed.stream().noneMatch(PathRanking::hasFewKeys)
+                && !rules.namedOnly()
+                && !rules.wantsSegments()
+                && request.index() == null
+                && rules.onlyIndex() == null) {
+            keyed.addAll(new UnionPaths(request, weighing, part -> choose(part, estimator, true)).beside(keyed));
+        }
+        return keyed;
+    }
+
+    /** A query of a document table returns its items in the order of its sort key, without ORDER BY. */
+    private List<OrderTerm> reliedOrder(CostedPath plain, CostedPath chosen) {
+        boolean isOneQuery =
+                plain.path() instanceof AccessPath.KeyQuery || plain.path() instanceof AccessPath.IndexQuery;
+        if (!isOneQuery
+                || isOfUnion
+                || request.sorted()
+                || request.counting()
+                || request.table().isSqlTable()
+                || chosen.path() instanceof AccessPath.KeyLookup) {
+            return List.of();
+        }
+        return plain.target().key().sorts().stream()
+                .filter(sort -> !Hidden.isName(sort.name()))
+                .map(sort -> new OrderTerm(
+                        KeyColumn.plain(request.table(), sort, false).part().value(), sort.name(), true, false))
+                .toList();
+    }
+
+    /**
+     * Whether another path may turn out to be much shorter. A limit ends an order early only if rows qualify near its beginning, which no estimate knows.
+     * Nor does one know the items of a value without statistics, or those that were written after the sample.
+     */
+    private boolean isDoubtful(CostedPath chosen) {
+        AccessPath path = chosen.path();
+        boolean canRace = path instanceof AccessPath.KeyRange
+                || (!estimator.isPlain()
+                        && (path instanceof AccessPath.KeyQuery || path instanceof AccessPath.IndexQuery));
+        if (!canRace
+                || isOfUnion
+                || path.fetchesItems()
+                || chosen.cardinality().narrowing().containsAll(request.conjuncts())
+                || request.conjuncts().stream()
+                        .anyMatch(conjunct -> conjunct.isVolatile() || LookedUp.isIn(conjunct))) {
+            return false;
+        }
+        boolean reliesOnLimit = request.rows() != null && chosen.order().stopsEarly();
+        return switch (chosen.cardinality().source()) {
+            case SCHEMA -> false;
+            case SAMPLE -> reliesOnLimit;
+            case BEYOND_SAMPLE -> true;
+            case GUESS -> path.reach() == Reach.EQUALITY || (reliesOnLimit && request.sorted());
+        };
+    }
+
+    /** The best paths that follow a conjunct which the chosen one only tests, or null. */
+    private AccessPath.@Nullable Rival rival(CostedPath chosen) {
+        AttributePaths read = request.output()
+                .plus(request.ordering())
+                .plus(AttributePaths.of(request.conjuncts()))
+                .plus(keys(chosen.target()));
+        AccessPathChooser others = new AccessPathChooser(request.part(request.conjuncts(), read), estimator, false);
+        boolean mustBeCurrent = estimator.latitude() != Latitude.FREE
+                && chosen.path().reach() == Reach.EQUALITY
+                && !PathRanking.mayLag(chosen);
+        List<CostedPath> paths = others.keyed(others.targets()).stream()
+                .filter(path -> path.path() instanceof AccessPath.Union
+                        || !chosen.cardinality()
+                                .narrowing()
+                                .containsAll(path.cardinality().narrowing()))
+                .filter(path -> !mustBeCurrent || !PathRanking.mayLag(path))
+                .toList();
+        if (paths.isEmpty() || !chosen.target().covers(read)) {
+            return null;
+        }
+        estimator.noteDeparture();
+        return new AccessPath.Rival(
+                new PathRanking(others.request, estimator)
+                        .contenders(paths).stream()
+                                .limit(estimator.hasSample(request.table()) ? 1 : MOST_RIVALS)
+                                .map(path -> others.choice(path, List.of(), false))
+                                .toList(),
+                PredicateSimplifier.conjunction(request.conjuncts()));
     }
 
     /** The paths by the key of a target. A range is among them if it does more than the queries. */
     private List<CostedPath> byKey(AccessTarget target) {
         List<KeyedAccess> ways = isComplete(target)
-                ? KeyedAccess.find(new KeyMatcher(request.table(), target.key(), known), conjunctsFor(target))
+                ? KeyedAccess.find(new KeyMatcher(request.table(), target.key(), estimator), conjunctsFor(target))
                 : List.of();
         List<CostedPath> paths = new ArrayList<>();
-        ways.forEach(way -> weighing.keyed(target, way).ifPresent(paths::add));
+        ways.stream()
+                .filter(way -> !way.repeats(ways.get(0)))
+                .forEach(way -> weighing.keyed(target, way).ifPresent(paths::add));
         range(target)
                 .filter(range -> paths.stream().allMatch(query -> range.improves(query, request)))
                 .ifPresent(range -> paths.add(0, range));
@@ -202,12 +275,12 @@ public final class AccessPathChooser {
 
     private List<Scalar> conjunctsFor(AccessTarget target) {
         List<Scalar> usable = request.rules().distrustsTimes()
-                ? request.conjuncts().stream()
+                ? weighing.keyConjuncts().stream()
                         .filter(conjunct -> AttributePaths.of(List.of(conjunct)).attributes().stream()
                                 .noneMatch(name -> isDistrusted(target, name)))
                         .toList()
-                : request.conjuncts();
-        return ComputedTimes.with(usable, target, request.rules().isInUtc(), known);
+                : weighing.keyConjuncts();
+        return ComputedTimes.with(usable, target, request.rules().isInUtc(), estimator);
     }
 
     private boolean isDistrusted(AccessTarget target, String attribute) {
@@ -227,7 +300,7 @@ public final class AccessPathChooser {
                                 .anyMatch(attribute -> isDistrusted(target, attribute.name()))
                 ? Optional.empty()
                 : OrderedKey.of(target, request.rules().isInUtc())
-                        .flatMap(key -> weighing.range(key, known))
+                        .flatMap(weighing::range)
                         .filter(path -> !(request.rules().withoutRanges().contains(target.name())
                                 && path.path() instanceof AccessPath.KeyRange range
                                 && range.range().equal().isEmpty()));
@@ -259,7 +332,9 @@ public final class AccessPathChooser {
     }
 
     /** Of scans only one that needs nothing fetched: an index that is scanned for its keys is no saving. */
-    private CostedPath cheapestScan(List<CostedPath> scans) {
+    private CostedPath cheapestScan(List<AccessTarget> targets) {
+        List<CostedPath> scans =
+                targets.stream().filter(this::isComplete).map(weighing::scan).toList();
         CostedPath table = scans.get(0);
         return scans.stream()
                 .filter(scan -> scan.path() instanceof AccessPath.SegmentedScan segmented && !segmented.fetchesItems())
@@ -268,13 +343,16 @@ public final class AccessPathChooser {
                 .orElse(table);
     }
 
-    private AccessChoice choice(CostedPath chosen, List<CostedPath> weighed) {
+    private AccessChoice choice(CostedPath chosen, List<CostedPath> weighed, boolean replacesKeys) {
         List<Candidate> considered = new ArrayList<>();
         considered.add(chosen.candidate(true));
         weighed.stream().filter(each -> !each.equals(chosen)).forEach(each -> considered.add(each.candidate(false)));
-        considered.addAll(passedOver);
-        List<String> advice =
-                chosen.path() instanceof AccessPath.SegmentedScan ? new ScanAdvice(request, known).list() : List.of();
+        if (!(chosen.path() instanceof AccessPath.Union)) {
+            considered.addAll(passedOver);
+        }
+        List<String> advice = chosen.path() instanceof AccessPath.SegmentedScan
+                ? new ScanAdvice(request, estimator).list()
+                : new ScanAdvice(request, estimator).narrowing(chosen);
         return new AccessChoice(
                 chosen.path(),
                 chosen.split().filter(),
@@ -284,11 +362,14 @@ public final class AccessPathChooser {
                 chosen.order().presorted(),
                 chosen.estimate(),
                 considered,
-                advice);
+                advice,
+                new AccessChoice.Departure(replacesKeys, List.of()));
     }
 
     private List<Path> projection(CostedPath chosen) {
-        AttributePaths needed = weighing.needed(chosen.split(), chosen.order());
+        AttributePaths needed = chosen.path() instanceof AccessPath.Union
+                ? UnionPaths.output(request)
+                : weighing.needed(chosen.split(), chosen.order());
         if (needed.isWhole()) {
             return List.of();
         }
@@ -346,7 +427,7 @@ public final class AccessPathChooser {
         if (obstacle == null
                 && range(target).isEmpty()
                 && (!isComplete(target)
-                        || new KeyMatcher(request.table(), index.key(), known)
+                        || new KeyMatcher(request.table(), index.key(), estimator)
                                 .match(conjunctsFor(target))
                                 .isEmpty())) {
             obstacle = withoutKeyCondition(target);
@@ -380,7 +461,7 @@ public final class AccessPathChooser {
         KeyParts packed = hidden.get(target.key().partition().name());
         if (packed != null
                 && packed.condition() != null
-                && !new PackedTerms(request.conjuncts(), known).implies(packed.condition())) {
+                && !new PackedTerms(request.conjuncts(), estimator).implies(packed.condition())) {
             return "it holds only rows with "
                     + TableKeys.condition(target.key(), request.table().rules().packed());
         }

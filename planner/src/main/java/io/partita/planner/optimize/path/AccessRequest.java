@@ -54,6 +54,21 @@ public record AccessRequest(
                 rules);
     }
 
+    /** The same in an order. */
+    AccessRequest orderedBy(List<OrderTerm> terms) {
+        return new AccessRequest(
+                table,
+                index,
+                conjuncts,
+                output.plus(
+                        AttributePaths.of(terms.stream().map(OrderTerm::value).toList())),
+                ordering,
+                terms,
+                rows,
+                counting,
+                rules);
+    }
+
     boolean sorted() {
         return !order.isEmpty();
     }

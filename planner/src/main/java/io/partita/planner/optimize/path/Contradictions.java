@@ -6,8 +6,8 @@ import io.partita.engine.api.item.AttributeValue.BooleanValue;
 import io.partita.engine.api.item.Item;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.predicate.AttributePaths;
@@ -52,7 +52,7 @@ final class Contradictions {
                 return Optional.of("the condition is never true");
             }
             AttributePaths paths = AttributePaths.of(List.of(conjunct));
-            if (!paths.isWhole() && paths.attributes().size() == 1 && !isLookedUp(conjunct)) {
+            if (!paths.isWhole() && paths.attributes().size() == 1 && !LookedUp.isIn(conjunct)) {
                 byAttribute
                         .computeIfAbsent(paths.attributes().iterator().next(), name -> new ArrayList<>())
                         .add(conjunct);
@@ -64,11 +64,6 @@ final class Contradictions {
             }
         }
         return Optional.empty();
-    }
-
-    /** What a join looks up by is another value for each batch: nothing is known of it here. */
-    private static boolean isLookedUp(Scalar conjunct) {
-        return conjunct instanceof Scalar.Call call && call.operands().stream().anyMatch(Spread::isLookedUp);
     }
 
     private boolean contradict(String attribute, List<Scalar> conjuncts) {

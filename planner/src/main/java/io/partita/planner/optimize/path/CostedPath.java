@@ -4,6 +4,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
 import io.partita.planner.model.path.Candidate;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.path.QueryRange;
@@ -18,14 +19,19 @@ import java.util.stream.Collectors;
  */
 record CostedPath(AccessTarget target, AccessPath path, PredicateSplit split, DeliveredOrder order, Estimate estimate) {
 
-    /** The narrower reach wins, and then the cost. The estimates for a small table tie, so the order and the bounds of a range count too. */
+    /** Without statistics, the narrower reach wins, and then the guessed cost. The estimates for a small table tie, so the order and the bounds of a range count too. */
     static final Comparator<CostedPath> BEST_FIRST = Comparator.comparing(
                     (CostedPath costed) -> costed.path().reach())
+            .thenComparing(costed -> costed.path() instanceof AccessPath.Union)
             .thenComparing(CostedPath::estimate)
             .thenComparingInt(costed -> costed.path().reach() == Reach.EQUALITY
                     ? 0
                     : -costed.order().presorted())
             .thenComparingInt(costed -> costed.path().reach() == Reach.EQUALITY ? 0 : -width(costed.path()));
+
+    Cardinality cardinality() {
+        return estimate.cardinality();
+    }
 
     /** Whether this range uses more of its key than a lookup or query of that key does, or ends sooner. */
     boolean improves(CostedPath query, AccessRequest request) {
@@ -79,6 +85,9 @@ record CostedPath(AccessTarget target, AccessPath path, PredicateSplit split, De
     }
 
     Candidate candidate(boolean chosen) {
-        return new Candidate(PathText.describe(path), chosen ? "chosen" : PathText.units(estimate.readUnits()));
+        return new Candidate(
+                PathText.describe(path),
+                chosen ? "chosen" : PathText.units(estimate.readUnits()),
+                chosen ? 0 : estimate.readUnits());
     }
 }

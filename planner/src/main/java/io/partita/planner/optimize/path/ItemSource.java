@@ -6,7 +6,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.optimize.estimate.Estimator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record ItemSource(SqlTable table, @Nullable String index, BoundHints hint
     }
 
     /** The path for what is wanted of the table. */
-    public AccessChoice choose(PushedDown wanted, KnownValues known) {
+    public AccessChoice choose(PushedDown wanted, Estimator estimator) {
         AccessRequest request = new AccessRequest(
                 table,
                 index,
@@ -36,7 +36,7 @@ public record ItemSource(SqlTable table, @Nullable String index, BoundHints hint
                 wanted.counting(),
                 hints.rules());
         try {
-            return AccessPathChooser.choose(request, known);
+            return AccessPathChooser.choose(request, estimator);
         } catch (QueryException refused) {
             // What no path can serve is refused where the table is named.
             throw refused.position().equals(Position.NONE)

@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.expression.Condition.Comparator;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeKeys;
 import io.partita.planner.model.path.AccessPath;
@@ -13,6 +14,7 @@ import io.partita.planner.model.path.QueryRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a path of what is said of a key. */
@@ -34,8 +36,18 @@ final class KeyedPath {
                 && access.branches().stream().allMatch(branch -> !target.key().hasSort() || branch.hasSortValues());
     }
 
+    List<Set<Scalar>> narrowing() {
+        return access.branches().stream().map(KeyMatch::narrowing).toList();
+    }
+
+    /** Whether other rows give values of the key, so that it stands for any number of keys. */
+    boolean isLookedUp() {
+        return narrowing().stream().flatMap(Set::stream).anyMatch(LookedUp::isIn);
+    }
+
     boolean isOneKey() {
         return isLookup()
+                && !isLookedUp()
                 && access.branches().size() == 1
                 && isOneKey(access.branches().get(0));
     }
@@ -113,7 +125,9 @@ final class KeyedPath {
                             : new AccessPath.IndexQuery(
                                     target.table(), target.name(), range, order.ascending(), fetches));
         }
-        boolean one = branches.size() == 1 && ranges.get(0).values().stream().noneMatch(KeyMatch::isMany);
+        boolean one = branches.size() == 1
+                && !isLookedUp()
+                && ranges.get(0).values().stream().noneMatch(KeyMatch::isMany);
         return one ? branches.get(0) : new AccessPath.FanOut(branches, order.merged());
     }
 }

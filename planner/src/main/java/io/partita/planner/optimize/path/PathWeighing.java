@@ -1,22 +1,31 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.table.TableDescription.Size;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.ColumnRange;
+import io.partita.planner.model.path.Combinations;
 import io.partita.planner.model.path.CostModel;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyedAccess;
 import io.partita.planner.model.path.OrderedKey;
+import io.partita.planner.model.path.PackedTerms;
 import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.path.RangeMatcher;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
-import java.util.ArrayList;
+import io.partita.planner.optimize.estimate.Estimator;
+import io.partita.planner.optimize.estimate.Estimator.KeyRanges;
+import io.partita.planner.optimize.estimate.Guesses;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Makes the possible paths of one request, and says what each costs. */
 final class PathWeighing {
@@ -24,18 +33,35 @@ final class PathWeighing {
     private static final double RUNS = 2;
 
     private final AccessRequest request;
-    private final CostModel cost;
+    private final Estimator estimator;
+    private final boolean isConsistent;
 
-    PathWeighing(AccessRequest request) {
+    PathWeighing(AccessRequest request, Estimator estimator) {
         this.request = request;
-        this.cost = new CostModel(
-                request.rules().consistentUnits() || request.rules().mustBeConsistent());
+        this.estimator = estimator;
+        this.isConsistent = request.rules().consistentUnits() || request.rules().mustBeConsistent();
+    }
+
+    /** The conjuncts as keys are matched with them. */
+    List<Scalar> keyConjuncts() {
+        return request.conjuncts().stream().map(this::forKeys).toList();
+    }
+
+    private Scalar forKeys(Scalar conjunct) {
+        return estimator.isPlain() || !LookedUp.isIn(conjunct) ? conjunct : LookedUp.forKeys(conjunct);
+    }
+
+    /** The conjuncts that the items of a path have yet to pass. */
+    private List<Scalar> without(Set<Scalar> consumed) {
+        return request.conjuncts().stream()
+                .filter(conjunct -> !consumed.contains(forKeys(conjunct)) && !LookedUp.onlyNarrows(conjunct))
+                .toList();
     }
 
     /** The path by a key; nothing if a query cannot say it. */
     Optional<CostedPath> keyed(AccessTarget target, KeyedAccess access) {
         KeyedPath path = new KeyedPath(target, access);
-        List<Scalar> rest = PredicateSplit.without(request.conjuncts(), access.consumed());
+        List<Scalar> rest = without(access.consumed());
         return path.isLookup()
                 ? Optional.of(lookup(target, path, rest))
                 : path.ranges().map(ranges -> queries(target, path, ranges, rest));
@@ -44,76 +70,143 @@ final class PathWeighing {
     private CostedPath lookup(AccessTarget target, KeyedPath path, List<Scalar> rest) {
         PredicateSplit split = PredicateSplit.ofLookup(rest);
         DeliveredOrder order = path.isOneKey() ? DeliveredOrder.any() : DeliveredOrder.none(request);
-        Estimate read = cost.lookups(target.size(), path.combinations());
-        return new CostedPath(target, path.lookup(), split, order, split.isEmpty() ? read : cost.filtered(read));
+        Cardinality keys = cardinality(target, new KeyRanges(path.narrowing(), path.combinations(), true, 0), split);
+        return new CostedPath(
+                target,
+                path.lookup(),
+                split,
+                order,
+                new Estimate(
+                        new CostModel(isConsistent).lookups(target.size(), keys.items()),
+                        1,
+                        keys.items(),
+                        rows(keys.rows()),
+                        keys));
     }
 
     /** All conjuncts remain, because a guard does not tell a local time from an instant. */
     CostedPath unique(AccessPath.UniqueLookup lookup) {
         AccessTarget target = AccessTarget.of(request.table());
+        PredicateSplit split = PredicateSplit.ofLookup(without(Set.of()));
+        Set<Scalar> narrowing = keyConjuncts().stream()
+                .filter(conjunct -> lookup.parts().stream()
+                        .anyMatch(part -> lookup.values()
+                                .contains(new PackedTerms(List.of(conjunct), estimator).equalValues(part, true))))
+                .collect(Collectors.toSet());
+        Cardinality keys =
+                cardinality(target, new KeyRanges(List.of(narrowing), lookup.combinations(), true, 0), split);
+        CostModel cost = new CostModel(isConsistent);
+        double units = cost.lookups(Size.ZERO, keys.items()) + cost.lookups(target.size(), keys.items());
         return new CostedPath(
                 target,
                 lookup,
-                PredicateSplit.ofLookup(request.conjuncts()),
+                split,
                 DeliveredOrder.none(request),
-                cost.fetching(cost.lookups(Size.ZERO, lookup.combinations()), target.size()));
+                new Estimate(
+                        units,
+                        CostModel.roundTrips(target, keys.items(), true),
+                        2 * keys.items(),
+                        rows(keys.rows()),
+                        keys));
     }
 
     private CostedPath queries(AccessTarget target, KeyedPath path, List<QueryRange> ranges, List<Scalar> rest) {
         PredicateSplit split = PredicateSplit.ofQuery(target, rest);
-        DeliveredOrder order = DeliveredOrder.ofQueries(target, request, ranges, path.combinations() > 1);
-        boolean fetches = !target.covers(needed(split, order));
-        List<Estimate> branches = new ArrayList<>(ranges.size());
-        for (QueryRange range : ranges) {
-            branches.add(cost.query(target, range, target.index() == null));
-        }
-        Estimate read = CostModel.together(branches);
-        Estimate total = finish(read, split, order, fetches);
-        return new CostedPath(target, path.queries(ranges, order, fetches), split, order, total);
+        DeliveredOrder order =
+                DeliveredOrder.ofQueries(target, request, ranges, path.combinations() > 1 || path.isLookedUp());
+        boolean areUnique = ranges.stream().allMatch(range -> target.isUniqueBy(range.fixed()));
+        KeyRanges read = new KeyRanges(
+                path.narrowing(),
+                ranges.size(),
+                areUnique,
+                ranges.stream().mapToDouble(range -> Guesses.of(target, range)).sum());
+        return costed(target, fetches -> path.queries(ranges, order, fetches), read, split, order);
     }
 
     /** The range of an ordered key; nothing if it neither narrows the read nor gives an order that is worth it. */
-    Optional<CostedPath> range(OrderedKey key, KnownValues known) {
-        RangeMatcher.Match match = RangeMatcher.match(key, request.conjuncts(), known);
+    Optional<CostedPath> range(OrderedKey key) {
+        RangeMatcher.Match match = RangeMatcher.match(key, keyConjuncts(), estimator);
         ColumnRange range = match.range();
-        RangeOrdering ordering = new RangeOrdering(key, range, request, known);
+        RangeOrdering ordering = new RangeOrdering(key, range, request, estimator);
         DeliveredOrder order = ordering.delivered();
-        PredicateSplit split =
-                PredicateSplit.ofRange(key.target(), PredicateSplit.without(request.conjuncts(), match.consumed()));
-        boolean fetches = !key.target().covers(needed(split, order));
-        boolean isUseful = range.width() > 0 || (order.presorted() > 0 && (!fetches || request.rows() != null));
+        AccessTarget target = key.target();
+        PredicateSplit split = PredicateSplit.ofRange(target, without(match.consumed()));
+        boolean isUseful = range.width() > 0
+                || (order.presorted() > 0 && (target.covers(needed(split, order)) || request.rows() != null));
         if (!isUseful || (request.rules().wantsSegments() && range.reach() != Reach.EQUALITY)) {
             return Optional.empty();
         }
-        AccessPath path = new AccessPath.KeyRange(key, range, ordering.order(), fetches, null);
-        return Optional.of(new CostedPath(
-                key.target(), path, split, order, finish(cost.keyRange(key.target(), range), split, order, fetches)));
+        double count = Combinations.count(range.equal());
+        KeyRanges read = new KeyRanges(
+                List.of(match.narrowing()),
+                count,
+                target.isUniqueBy(key.attributesWithin(range.fixed())),
+                count * Guesses.of(target, range));
+        return Optional.of(costed(
+                target,
+                fetches -> new AccessPath.KeyRange(key, range, ordering.order(), fetches, null),
+                read,
+                split,
+                order));
     }
 
     CostedPath scan(AccessTarget target) {
-        PredicateSplit split = PredicateSplit.ofScan(target, request.conjuncts());
-        DeliveredOrder order = DeliveredOrder.none(request);
-        boolean fetches = !target.covers(needed(split, order));
         String index = target.index() == null ? null : target.name();
-        AccessPath path = new AccessPath.SegmentedScan(
-                target.table(), index, request.rules().segments(), fetches);
-        return new CostedPath(target, path, split, order, finish(cost.scan(target), split, order, fetches));
+        return costed(
+                target,
+                fetches -> new AccessPath.SegmentedScan(
+                        target.table(), index, request.rules().segments(), fetches),
+                new KeyRanges(
+                        List.of(Set.of()), 1, false, (double) target.size().items()),
+                PredicateSplit.ofScan(target, without(Set.of())),
+                DeliveredOrder.none(request));
     }
 
-    private Estimate finish(Estimate read, PredicateSplit split, DeliveredOrder order, boolean fetches) {
-        Estimate estimate = read;
-        Long rows = request.rows();
-        if (rows != null && order.stopsEarly() && !request.counting()) {
-            estimate = cost.stoppingAfter(estimate, order.wanted() ? rows : rows * RUNS, !split.isEmpty());
+    /** @param path gets whether the items have to be fetched for the entries */
+    private CostedPath costed(
+            AccessTarget target,
+            Function<Boolean, AccessPath> path,
+            KeyRanges ranges,
+            PredicateSplit pushed,
+            DeliveredOrder order) {
+        // Each request of a batch would carry all of its keys in a filter, which its own key has made all but true.
+        PredicateSplit split = pushed.keeping(
+                conjunct -> LookedUp.isIn(conjunct) && ranges.narrowing().get(0).contains(forKeys(conjunct)));
+        boolean fetches = !target.covers(needed(split, order));
+        Cardinality all = cardinality(target, ranges, split);
+        double read = all.items();
+        Long wanted = request.rows();
+        if (wanted != null && order.stopsEarly() && !request.counting()) {
+            read = Math.min(read, wanted * (order.wanted() ? 1 : RUNS) / all.qualifying());
         }
-        if (split.filter() != null) {
-            estimate = cost.filtered(estimate);
-        }
-        if (fetches) {
-            Size items = request.table().description().size();
-            estimate = cost.fetching(estimate, items);
-        }
-        return split.remainder() == null ? estimate : cost.filtered(estimate);
+        double fetched = fetches ? Math.ceil(read * all.filtered()) : 0;
+        CostModel cost = new CostModel(isConsistent);
+        double units = cost.ranges(target, read, all.ranges())
+                + cost.lookups(request.table().description().size(), fetched);
+        return new CostedPath(
+                target,
+                path.apply(fetches),
+                split,
+                order,
+                new Estimate(
+                        units,
+                        CostModel.roundTrips(target, read / Math.max(1, all.ranges()), fetches),
+                        read + fetched,
+                        rows(read * all.qualifying()),
+                        all));
+    }
+
+    /** A guess is never less than one row. */
+    private double rows(double expected) {
+        return estimator.hasSample(request.table()) ? expected : Math.ceil(expected);
+    }
+
+    private Cardinality cardinality(AccessTarget target, KeyRanges ranges, PredicateSplit split) {
+        return estimator.of(target, ranges, conjuncts(split.filter()), conjuncts(split.remainder()));
+    }
+
+    private List<Scalar> conjuncts(@Nullable Scalar predicate) {
+        return PredicateSplit.conjuncts(predicate).stream().map(this::forKeys).toList();
     }
 
     /** All that is read of an item: for the rows, for what remains of the predicate, for a sort in memory. */

@@ -10,6 +10,8 @@ import io.partita.planner.model.predicate.Pushable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What of a predicate the store evaluates on the way, and what we evaluate on what comes back. */
@@ -60,6 +62,21 @@ record PredicateSplit(@Nullable Scalar filter, @Nullable Scalar remainder) {
         return conjuncts.stream()
                 .filter(conjunct -> !consumed.contains(conjunct))
                 .toList();
+    }
+
+    /** The same with some conjuncts of the filter in the remainder. */
+    PredicateSplit keeping(Predicate<Scalar> isKept) {
+        List<Scalar> pushed = new ArrayList<>(conjuncts(filter));
+        List<Scalar> kept = Stream.concat(
+                        conjuncts(remainder).stream(), pushed.stream().filter(isKept))
+                .toList();
+        return pushed.removeIf(isKept)
+                ? new PredicateSplit(PredicateSimplifier.conjunction(pushed), PredicateSimplifier.conjunction(kept))
+                : this;
+    }
+
+    static List<Scalar> conjuncts(@Nullable Scalar predicate) {
+        return predicate == null ? List.of() : PredicateSimplifier.conjunctsOf(predicate);
     }
 
     boolean isEmpty() {

@@ -18,9 +18,13 @@ import io.partita.planner.model.predicate.KeyTerm;
 import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.Presence;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +64,57 @@ final class ScanAdvice {
             }
         }
         return advice;
+    }
+
+    /** An index that follows more conjuncts than a path by key does: on the attributes with values, and then on one with bounds. */
+    List<String> narrowing(CostedPath path) {
+        if (path.split().isEmpty() || request.index() != null || request.rules().namedOnly()) {
+            return List.of();
+        }
+        List<KeyTerm> followed = path.cardinality().narrowing().stream()
+                .map(KeyTerm::of)
+                .filter(Objects::nonNull)
+                .toList();
+        Predicate<KeyTerm> isFollowed =
+                term -> followed.stream().anyMatch(each -> each.attribute().equals(term.attribute()));
+        List<KeyTerm> usable = terms().stream()
+                .filter(term -> type(term) != null)
+                .sorted(Comparator.comparing(isFollowed.negate()::test))
+                .toList();
+        List<KeyTerm> key = new ArrayList<>(
+                usable.stream().filter(KeyTerm.Equality.class::isInstance).toList());
+        usable.stream()
+                .filter(term -> !(term instanceof KeyTerm.Equality))
+                .reduce((first, later) -> later)
+                .ifPresent(key::add);
+        Optional<KeyTerm> added = key.stream().filter(isFollowed.negate()).findFirst();
+        if (added.isEmpty() || hasKeyOn(List.of(key.get(0), added.get()))) {
+            return List.of();
+        } else if (table.isSqlTable() && key.stream().allMatch(term -> declared(term.attribute()) != null)) {
+            return List.of(key.stream()
+                    .map(this::column)
+                    .distinct()
+                    .collect(Collectors.joining(", ", "CREATE INDEX ON " + PathText.quoted(table.name()) + " (", ")")));
+        }
+        return List.of(globalIndex(added.get(), key.get(0), added.filter(term -> !term.equals(key.get(0)))));
+    }
+
+    /** Such a key exists, and something else has kept the planner from it. */
+    private boolean hasKeyOn(List<KeyTerm> terms) {
+        Set<String> wanted = terms.stream().map(KeyTerm::attribute).collect(Collectors.toSet());
+        return Stream.concat(
+                        Stream.of(key(null)),
+                        table.definition().indexes().stream().map(IndexDefinition::key))
+                .anyMatch(key -> TableKeys.parts(key.attributes(), table.rules().packed()).stream()
+                        .limit(wanted.size())
+                        .toList()
+                        .containsAll(wanted));
+    }
+
+    private String globalIndex(KeyTerm naming, KeyTerm partition, Optional<KeyTerm> sort) {
+        return "CREATE GLOBAL INDEX " + PathText.quoted(freeName("by_" + naming.attribute())) + " ON "
+                + PathText.quoted(table.name()) + " (" + column(partition) + " PARTITION KEY"
+                + sort.map(term -> ", " + column(term) + " SORT KEY").orElse("") + ")";
     }
 
     private KeySchema key(@Nullable IndexDefinition index) {
@@ -118,11 +173,7 @@ final class ScanAdvice {
             advice.add("CREATE INDEX ON " + PathText.quoted(table.name()) + " (" + column(pinned.get()) + second + ")");
             return;
         }
-        String name = PathText.quoted(freeName("by_" + pinned.get().attribute()));
-        StringBuilder statement = new StringBuilder("CREATE GLOBAL INDEX " + name + " ON "
-                + PathText.quoted(table.name()) + " (" + column(pinned.get()) + " PARTITION KEY");
-        bounded.ifPresent(term -> statement.append(", ").append(column(term)).append(" SORT KEY"));
-        advice.add(statement.append(")").toString());
+        advice.add(globalIndex(pinned.get(), pinned.get(), bounded));
     }
 
     /** An OR needs an index for each alternative that no key serves. */

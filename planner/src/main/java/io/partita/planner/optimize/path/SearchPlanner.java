@@ -15,7 +15,7 @@ import io.partita.planner.model.plan.WritePlan.Assignment;
 import io.partita.planner.model.plan.WritePlan.Guard;
 import io.partita.planner.model.plan.WritePlan.Search;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.optimize.estimate.Estimator;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -26,12 +26,12 @@ import java.util.Set;
 public final class SearchPlanner {
     private final BoundStatement.Searching write;
     private final SqlTable table;
-    private final KnownValues known;
+    private final Estimator estimator;
 
-    public SearchPlanner(BoundStatement.Searching write, KnownValues known) {
+    public SearchPlanner(BoundStatement.Searching write, Estimator estimator) {
         this.write = write;
         this.table = write.table();
-        this.known = known;
+        this.estimator = estimator;
     }
 
     public WritePlan plan() {
@@ -63,7 +63,7 @@ public final class SearchPlanner {
                 false,
                 write.hints().rules());
         try {
-            return AccessPathChooser.choose(request, known);
+            return AccessPathChooser.choose(request, estimator);
         } catch (QueryException refused) {
             throw BindingRefusals.at(refused, write.position());
         }

@@ -7,7 +7,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
-import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.optimize.estimate.Estimator;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class SingleTablePlanner {
     private final BoundQuery query;
     private final ItemSource source;
-    private final KnownValues known;
+    private final Estimator estimator;
     private final @Nullable Long taken;
 
-    private SingleTablePlanner(BoundQuery query, @Nullable Long taken, KnownValues known) {
+    private SingleTablePlanner(BoundQuery query, @Nullable Long taken, Estimator estimator) {
         this.taken = taken;
         this.query = query;
         this.source = new ItemSource(query.table(), query.index(), query.hints(), query.position());
-        this.known = known;
+        this.estimator = estimator;
     }
 
     /**
@@ -37,8 +37,8 @@ public final class SingleTablePlanner {
      * @param taken how many rows the caller takes at most, or null for all
      * @throws io.partita.planner.model.error.QueryException if an index that a hint asks for cannot serve
      */
-    public static Plan.Reading plan(BoundQuery query, @Nullable Long taken, KnownValues known) {
-        return new Plan.Reading(new SingleTablePlanner(query, taken, known).rows(), query.columns());
+    public static Plan.Reading plan(BoundQuery query, @Nullable Long taken, Estimator estimator) {
+        return new Plan.Reading(new SingleTablePlanner(query, taken, estimator).rows(), query.columns());
     }
 
     private RowNode rows() {
@@ -66,10 +66,10 @@ public final class SingleTablePlanner {
         read.addAll(firstTerms.keySet());
         AccessChoice choice = choose(filtered()
                 .withOutput(AttributePaths.of(read))
-                .withOrder(terms, query.table(), known)
+                .withOrder(terms, query.table(), estimator)
                 .withRows(bounds.read(taken)));
         return bounds.sortAndCut(
-                new RowNode.Access(source.hints().access(choice)),
+                source.hints().items(choice, bounds.kept()),
                 terms,
                 choice.ordered() ? terms.size() : choice.presorted());
     }
@@ -79,6 +79,6 @@ public final class SingleTablePlanner {
     }
 
     private AccessChoice choose(PushedDown wanted) {
-        return source.choose(wanted, known);
+        return source.choose(wanted, estimator);
     }
 }

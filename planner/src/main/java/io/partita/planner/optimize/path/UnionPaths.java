@@ -4,15 +4,12 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
-import io.partita.planner.model.path.Candidate;
-import io.partita.planner.model.path.CostModel;
+import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyedAccess;
-import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,52 +17,75 @@ import java.util.function.Function;
 
 /** Answers an OR by a path for each alternative, where different keys serve them. */
 final class UnionPaths {
+    /** Each union takes a choice for each of its alternatives. */
+    private static final int MOST_UNIONS = 16;
+
     private final AccessRequest request;
+    private final PathWeighing weighing;
     private final Function<AccessRequest, AccessChoice> chooser;
 
     /** @param chooser gives the path of one alternative */
-    UnionPaths(AccessRequest request, Function<AccessRequest, AccessChoice> chooser) {
+    UnionPaths(AccessRequest request, PathWeighing weighing, Function<AccessRequest, AccessChoice> chooser) {
         this.request = request;
+        this.weighing = weighing;
         this.chooser = chooser;
     }
 
-    /** The best union that has a narrower reach than another path. */
-    Optional<AccessChoice> narrowerThan(Reach reach) {
+    /** The unions that may be better than the paths by one key. */
+    List<CostedPath> beside(List<CostedPath> single) {
+        List<Set<Scalar>> followed =
+                single.stream().map(path -> path.cardinality().narrowing()).toList();
         return request.conjuncts().stream()
                 .filter(KeyedAccess::isSplittable)
-                .flatMap(either -> union((Scalar.Call) either, reach).stream())
-                .min(Comparator.comparing((AccessChoice choice) -> choice.path().reach())
-                        .thenComparing(AccessChoice::estimate));
+                .limit(MOST_UNIONS)
+                .flatMap(either -> union((Scalar.Call) either, followed).stream())
+                .filter(union -> single.stream().noneMatch(path -> isAsGood(path, union)))
+                .toList();
     }
 
-    private Optional<AccessChoice> union(Scalar.Call either, Reach reach) {
+    /** The queries of one key follow an OR by themselves, and so does a range its comparison of rows. */
+    private static boolean isAsGood(CostedPath single, CostedPath union) {
+        boolean followsOr = single.cardinality().ranges() > 1
+                || single.cardinality().narrowing().stream().anyMatch(KeyedAccess::isSplittable);
+        return followsOr
+                && single.path().reach().compareTo(union.path().reach()) <= 0
+                && single.path().targets().containsAll(union.path().targets());
+    }
+
+    /** A union also reads the keys, by which it tells items apart. */
+    static AttributePaths output(AccessRequest request) {
         AttributePaths output = request.output().plus(request.ordering());
         request.table().definition().key().attributes().forEach(attribute -> output.addAttribute(attribute.name()));
+        return output;
+    }
+
+    private Optional<CostedPath> union(Scalar.Call either, List<Set<Scalar>> followed) {
+        AttributePaths output = output(request);
         List<AccessChoice> parts = new ArrayList<>();
         for (Scalar alternative : either.operands()) {
             List<Scalar> conjuncts = new ArrayList<>(PredicateSimplifier.conjunctsOf(alternative));
             conjuncts.addAll(PredicateSplit.without(request.conjuncts(), Set.of(either)));
             AccessChoice part = chooser.apply(request.part(conjuncts, output));
-            if (part.path().reach().compareTo(reach) >= 0) {
+            boolean addsNothing = !(part.path() instanceof AccessPath.Nothing)
+                    && followed.stream()
+                            .anyMatch(each -> each.containsAll(
+                                    part.estimate().cardinality().narrowing()));
+            if (part.path().reach() == Reach.ALL || addsNothing) {
                 return Optional.empty();
             }
             parts.add(part);
         }
         AccessPath path = new AccessPath.Union(parts, scan(output));
-        return Optional.of(new AccessChoice(
+        return Optional.of(new CostedPath(
+                AccessTarget.of(request.table()),
                 path,
-                null,
-                null,
-                output.isWhole() ? List.of() : output.projection(),
-                !request.sorted(),
-                0,
-                CostModel.together(parts.stream().map(AccessChoice::estimate).toList()),
-                List.of(new Candidate(PathText.describe(path), "chosen")),
-                List.of()));
+                new PredicateSplit(null, null),
+                DeliveredOrder.none(request),
+                Estimate.together(parts.stream().map(AccessChoice::estimate).toList())));
     }
 
     private AccessChoice scan(AttributePaths output) {
-        CostedPath scan = new PathWeighing(request).scan(AccessTarget.of(request.table()));
+        CostedPath scan = weighing.scan(AccessTarget.of(request.table()));
         AttributePaths read = output.plus(scan.split().remainderPaths());
         return new AccessChoice(
                 scan.path(),
@@ -76,6 +96,7 @@ final class UnionPaths {
                 0,
                 scan.estimate(),
                 List.of(),
-                List.of());
+                List.of(),
+                AccessChoice.Departure.NONE);
     }
 }

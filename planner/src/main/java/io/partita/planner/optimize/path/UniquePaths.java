@@ -4,6 +4,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.KeyMatch;
@@ -31,7 +32,8 @@ final class UniquePaths {
                         && unique.condition() == null)
                 .toList();
         return of(request, known, guarded).stream()
-                .filter(lookup -> lookup.values().stream().allMatch(KeyMatch::isOne))
+                .filter(lookup -> lookup.values().stream()
+                        .allMatch(values -> KeyMatch.isOne(values) && !LookedUp.isIn(values.get(0))))
                 .findFirst();
     }
 

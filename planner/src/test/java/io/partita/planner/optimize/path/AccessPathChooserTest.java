@@ -26,6 +26,7 @@ import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.testing.Bench;
 import java.time.Instant;
 import java.util.List;
@@ -78,7 +79,7 @@ class AccessPathChooserTest {
                 rows,
                 counting,
                 PathRules.NONE);
-        return AccessPathChooser.choose(request, KnownValues.CONSTANTS);
+        return AccessPathChooser.choose(request, new Estimator(KnownValues.CONSTANTS, Estimator.Basis.SCHEMA));
     }
 
     private static AttributePaths paths(String... names) {
@@ -90,7 +91,9 @@ class AccessPathChooserTest {
         Scalar sort = call(ScalarFunctions.EQUAL, attribute("s"), constant(7));
         AccessChoice choice = choose(List.of(PINNED, sort), AttributePaths.wholeItem(), null);
         assertThat(choice.path()).isInstanceOf(AccessPath.KeyLookup.class);
-        assertThat(choice.estimate()).isEqualTo(new Estimate(0.5, 1, 1));
+        assertThat(choice.estimate())
+                .extracting(Estimate::readUnits, Estimate::roundTrips, Estimate::rows)
+                .containsExactly(0.5, 1.0, 1.0);
     }
 
     @Test

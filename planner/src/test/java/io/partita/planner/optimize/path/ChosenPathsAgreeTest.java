@@ -22,6 +22,7 @@ import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.testing.Bench;
 import io.partita.planner.testing.Plans;
 import io.partita.tck.fixtures.Seeds;
@@ -99,7 +100,8 @@ class ChosenPathsAgreeTest {
             Scalar predicate = random.nextInt(4) == 0 ? predicate(3) : pinned(2);
             List<Scalar> conjuncts = new PredicateSimplifier(Set.of("p", "s")).conjuncts(predicate);
             List<SortTerm> order = random.nextBoolean() ? List.of() : List.of(sortTerm());
-            Plan.Reading plan = SingleTablePlanner.plan(query(conjuncts, order), null, KnownValues.CONSTANTS);
+            Plan.Reading plan = SingleTablePlanner.plan(
+                    query(conjuncts, order), null, new Estimator(KnownValues.CONSTANTS, Estimator.Basis.SCHEMA));
             List<AttributeValue> expected = items.stream()
                     .filter(item -> predicate.isTrue(item, arguments))
                     .map(item -> key(item.get("p"), item.get("s"), item.get("a")))

@@ -111,6 +111,19 @@ class DataDirectoryTest {
         }
     }
 
+    /** Its table has got one more row since the sample, which a new sample would count. */
+    @Test
+    void withStatistics() throws Exception {
+        Released.unpack("statistics.tgz", directory);
+        try (Connection connection =
+                        DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("statistics"));
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SHOW STATISTICS bits")) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt("rows")).isEqualTo(2_001);
+        }
+    }
+
     @Test
     void withOrderedKeys() throws Exception {
         Released.unpack("ordered.tgz", directory);

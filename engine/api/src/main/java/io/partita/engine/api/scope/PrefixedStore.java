@@ -36,6 +36,8 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
@@ -231,6 +233,12 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public List<Item> visibleViews(String table) {
         return store.visibleViews(prefix.stored(table));
+    }
+
+    @Override
+    public @Nullable TableStatistics statistics(StatisticsRequest request) {
+        return store.statistics(
+                new StatisticsRequest(prefix.stored(request.table()), request.known(), request.renews()));
     }
 
     @Override

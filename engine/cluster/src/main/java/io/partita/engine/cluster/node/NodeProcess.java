@@ -40,6 +40,7 @@ import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
+import io.partita.engine.partitions.statistics.SampledStore;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.Recovery;
@@ -185,9 +186,11 @@ public final class NodeProcess implements AutoCloseable {
                 new TableControl(catalog, changes, sets, clock, options.partitionsPerTable()),
                 environment.random().ids()::nextLong);
         NodeHost host = new NodeHost(environment, bounded, view);
+        EngineParts engine =
+                new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host);
         this.store = new BackedUpStore(
-                new CapacityStore(routers.apply(published), capacity),
-                new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host),
+                new SampledStore(new CapacityStore(routers.apply(published), capacity), engine),
+                engine,
                 options.archive(),
                 opened::close);
         beginRecovery(

@@ -116,7 +116,7 @@ public final class OwnTable {
         return write(new WriteRequest.Put(name, Item.of(row), new WriteOptions(condition, ReturnValues.NONE, false)));
     }
 
-    boolean delete(String group, String id, @Nullable Condition condition) {
+    public boolean delete(String group, String id, @Nullable Condition condition) {
         return exists()
                 && write(new WriteRequest.Delete(
                         name, key(group, id), new WriteOptions(condition, ReturnValues.NONE, false)));

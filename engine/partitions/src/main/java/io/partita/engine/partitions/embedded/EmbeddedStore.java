@@ -33,6 +33,7 @@ import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
+import io.partita.engine.partitions.statistics.SampledStore;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.ShareRecovery;
@@ -260,7 +261,9 @@ public final class EmbeddedStore implements CatalogChanges {
                 options.partitionsPerTable(),
                 new LoneHost(clock, () -> RandomIds.RANDOM.nextLong(), !(parts.callers instanceof ReadOnlyGroup)));
         BackedUpStore store = new BackedUpStore(
-                new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),
+                new SampledStore(
+                        new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),
+                        engine),
                 engine,
                 options.archive(),
                 parts::close);

@@ -21,9 +21,11 @@ import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.WireValues;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
 
 /**
  * Requests that only a Partita server knows. Each has the body and the answer of a request of the protocol and another
@@ -123,10 +125,15 @@ final class OwnOperations {
 
     /** Asks for a document about a table or about the whole store, in the shape of GetItem. */
     static <T> T ask(Nodes nodes, String operation, @Nullable String table, Function<StoredMap, T> read) {
+        return askWith(nodes, operation, request -> request.tableName(table), read);
+    }
+
+    static <T> T askWith(
+            Nodes nodes, String operation, Consumer<GetItemRequest.Builder> parameters, Function<StoredMap, T> read) {
         Item item = EngineValues.item(nodes.call(
                         CallEffect.READ,
-                        client -> client.getItem(
-                                request -> request.tableName(table).overrideConfiguration(OtherTarget.own(operation))))
+                        client -> client.getItem(request ->
+                                request.applyMutation(parameters).overrideConfiguration(OtherTarget.own(operation))))
                 .item());
         try {
             return read.apply(new StoredMap(item.attributes()));

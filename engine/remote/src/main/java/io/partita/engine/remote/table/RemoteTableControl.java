@@ -9,6 +9,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.StreamTags;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -365,6 +367,10 @@ public final class RemoteTableControl {
 
     public CallerRights rights(@Nullable String table) {
         return RemoteRights.of(nodes, capabilities, table);
+    }
+
+    public @Nullable TableStatistics statistics(StatisticsRequest request) {
+        return RemoteStatistics.of(nodes, capabilities, request);
     }
 
     private TableDescription alter(TableUpdate.Alter alter) {

@@ -1,8 +1,7 @@
 package io.partita.planner.execute.inspect.explain;
 
-import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.planner.execute.inspect.forecast.AccessCost;
 import io.partita.planner.execute.inspect.forecast.Forecast;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
@@ -10,9 +9,12 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarNames;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.path.AccessPath;
-import io.partita.planner.model.path.Candidate;
+import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.path.KeyPathText;
+import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.path.RangeText;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One table access: its path with the values of this execution, what is pushed, what remains, and what it costs. */
 final class AccessOutline {
-    /** How many branches or values are spelled out; the rest are counted. */
+    /** How many branches are spelled out; the rest are counted. */
     private static final int MAX_SHOWN = 8;
 
     private final Arguments arguments;
@@ -57,9 +59,15 @@ final class AccessOutline {
                 access.projection().isEmpty()
                         ? "all"
                         : access.projection().stream().map(Object::toString).collect(Collectors.joining(", "))));
-        if (access.path() instanceof AccessPath.KeyRange range && range.rival() != null) {
+        AccessPath.Rival rival = access.path().rival();
+        if (rival != null) {
             details.add(new Outline.Text(
-                    "if few rows qualify", describe(range.rival().choice().path())));
+                    "if few rows qualify",
+                    rival.choices().stream()
+                            .map(choice -> choice.path() instanceof AccessPath.FanOut
+                                    ? PathText.describe(choice.path())
+                                    : describe(choice.path()))
+                            .collect(Collectors.joining("; "))));
         }
         if (access.consistent() != null) {
             details.add(new Outline.Text("consistent", String.valueOf(access.consistent())));
@@ -72,7 +80,10 @@ final class AccessOutline {
                                 new Outline.Figure("roundTrips", cost.roundTrips(), "round trip"),
                                 Outline.Figure.rows(cost.rows())))));
         details.add(new Outline.Lines("considered", considered(access)));
-        details.add(new Outline.Lines("advice", access.advice()));
+        Estimate estimate = access.estimate();
+        boolean needsAdvice =
+                access.path().reach() == Reach.ALL || Estimate.isWasteful(estimate.items(), estimate.rows());
+        details.add(new Outline.Lines("advice", needsAdvice ? access.advice() : List.of()));
         return new Outline(
                 describe(access.path()),
                 details,
@@ -81,15 +92,16 @@ final class AccessOutline {
                         : branches(access.path()));
     }
 
-    private static List<String> considered(TableAccess access) {
+    /** A rejected path would run as often as the chosen one. */
+    private List<String> considered(TableAccess access) {
+        double runs = forecast.cost(access).map(AccessCost::runs).orElse(1.0);
         return access.considered().stream()
                 .filter(candidate -> !candidate.verdict().equals("chosen"))
-                .map(AccessOutline::describe)
+                .map(candidate -> candidate.description() + ": "
+                        + (candidate.readUnits() > 0
+                                ? PathText.units(runs * candidate.readUnits())
+                                : candidate.verdict()))
                 .toList();
-    }
-
-    private static String describe(Candidate candidate) {
-        return candidate.description() + ": " + candidate.verdict();
     }
 
     private List<Outline> branches(AccessPath path) {
@@ -107,8 +119,7 @@ final class AccessOutline {
 
     private String describe(AccessPath path) {
         if (path instanceof AccessPath.KeyLookup lookup) {
-            return "KeyLookup " + lookup.table().name() + " ("
-                    + keyed(key(lookup.table(), null), lookup.partition(), lookup.sort()) + ")";
+            return "KeyLookup " + lookup.table().name() + " (" + keyed(lookup) + ")";
         } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
             return "BatchKeyLookup " + lookup.table().name() + " (" + groups(lookup) + ")";
         } else if (path instanceof AccessPath.UniqueLookup lookup) {
@@ -138,78 +149,39 @@ final class AccessOutline {
 
     private String values(AccessPath.UniqueLookup lookup) {
         return IntStream.range(0, lookup.values().size())
-                .mapToObj(i -> in(lookup.parts().get(i).text(), lookup.values().get(i)))
+                .mapToObj(i -> conditions(lookup.table())
+                        .in(lookup.parts().get(i).text(), lookup.values().get(i)))
                 .collect(Collectors.joining(", "));
     }
 
     private String groups(AccessPath.BatchKeyLookup lookup) {
-        KeySchema key = key(lookup.table(), null);
+        KeySchema key = lookup.table().definition().key();
         return lookup.groups().stream()
                 .limit(MAX_SHOWN)
-                .map(group -> in(key.partition().name(), group.partitions())
-                        + (key.sort() == null ? "" : ", " + in(key.sort().name(), group.sorts())))
+                .map(group -> conditions(lookup.table()).in(key.partition().name(), group.partitions())
+                        + (key.sort() == null
+                                ? ""
+                                : ", "
+                                        + conditions(lookup.table())
+                                                .in(key.sort().name(), group.sorts())))
                 .collect(Collectors.joining("; "));
     }
 
-    private String in(String attribute, List<Scalar> values) {
-        String shown = values.stream().limit(MAX_SHOWN).map(this::text).collect(Collectors.joining(", "));
-        return attribute + " IN (" + shown
-                + (values.size() > MAX_SHOWN ? ", and " + (values.size() - MAX_SHOWN) + " more" : "") + ")";
-    }
-
-    private String keyed(KeySchema key, Scalar partition, @Nullable Scalar sort) {
-        String text = key.partition().name() + " = " + text(partition);
-        return key.sort() == null || sort == null
-                ? text
-                : text + ", " + key.sort().name() + " = " + text(sort);
+    private String keyed(AccessPath.KeyLookup lookup) {
+        KeySchema key = lookup.table().definition().key();
+        KeyPathText text = conditions(lookup.table());
+        return text.equal(key.partition().name(), lookup.partition())
+                + (key.sort() == null || lookup.sort() == null
+                        ? ""
+                        : ", " + text.equal(key.sort().name(), lookup.sort()));
     }
 
     private String range(SqlTable table, @Nullable String index, QueryRange range, boolean ascending) {
-        KeySchema key = key(table, index);
-        StringBuilder text = new StringBuilder(" (").append(keyed(key, range.partition(), null));
-        for (int i = 0; i < range.further().size(); i++) {
-            text.append(", ")
-                    .append(key.attributes().get(i + 1).name())
-                    .append(" = ")
-                    .append(text(range.further().get(i)));
-        }
-        KeyAttribute ranged = range.ranged(key);
-        if (ranged != null && range.sort() != null) {
-            text.append(", ").append(condition(ranged.name(), range.sort()));
-        }
-        return text.append(ascending ? ")" : ") descending").toString();
+        return " (" + conditions(table).of(index, range) + (ascending ? ")" : ") descending");
     }
 
-    private String condition(String attribute, QueryRange.SortRange range) {
-        if (range instanceof QueryRange.Compare compare) {
-            return attribute + " " + compare.comparator().symbol() + " " + text(compare.value());
-        } else if (range instanceof QueryRange.Between between) {
-            return attribute + " BETWEEN " + text(between.low()) + " AND " + text(between.high());
-        } else if (range instanceof QueryRange.Times times) {
-            return times(attribute, times.low(), times.high());
-        } else if (range instanceof QueryRange.BeginsWith beginsWith) {
-            return "begins_with(" + attribute + ", " + text(beginsWith.prefix()) + ")";
-        }
-        throw new IllegalArgumentException("no sort key range: " + range);
-    }
-
-    private String times(String attribute, @Nullable Scalar low, @Nullable Scalar high) {
-        if (low != null && high != null) {
-            return low.equals(high)
-                    ? attribute + " = " + text(low)
-                    : attribute + " BETWEEN " + text(low) + " AND " + text(high);
-        }
-        return low == null ? attribute + " <= " + text(high) : attribute + " >= " + text(low);
-    }
-
-    private static KeySchema key(SqlTable table, @Nullable String index) {
-        return index == null
-                ? table.description().definition().key()
-                : table.description()
-                        .definition()
-                        .index(index)
-                        .map(IndexDefinition::key)
-                        .orElseThrow();
+    private KeyPathText conditions(SqlTable table) {
+        return new KeyPathText(table, this::text);
     }
 
     private String text(Scalar scalar) {

@@ -52,6 +52,8 @@ final class PlanOutline {
             return Outline.of("AlterTable " + changing.before().name());
         } else if (plan instanceof Plan.CheckingTable checking) {
             return Outline.of("CheckTable " + checking.table());
+        } else if (plan instanceof Plan.Analyzing) {
+            return Outline.of("Analyze");
         } else if (plan instanceof Plan.InOrder several) {
             return new Outline(
                     "InOrder", List.of(), several.plans().stream().map(this::of).toList());

@@ -108,7 +108,7 @@ final class RowOutline {
         } else if (node instanceof RowNode.Compute compute) {
             return "Compute " + texts.texts(compute.outputs());
         } else if (node instanceof RowNode.Qualify qualify) {
-            return "Qualify " + texts.text(qualify.predicate());
+            return (qualify.ends() ? "While " : "Qualify ") + texts.text(qualify.predicate());
         } else if (node instanceof RowNode.OnlyIf onlyIf) {
             return "Only if " + onlyIf.conditions().stream().map(texts::text).collect(Collectors.joining(" and "));
         } else if (node instanceof RowNode.Held held) {
@@ -125,11 +125,13 @@ final class RowOutline {
             String calls = aggregate.calls().stream().map(texts::of).collect(Collectors.joining(", "));
             return ("Aggregate " + calls).trim()
                     + (aggregate.keys().isEmpty() ? "" : " by " + texts.texts(aggregate.keys()))
-                    + sets(aggregate, texts);
+                    + sets(aggregate, texts)
+                    + (aggregate.runs().isEmpty() ? "" : ", within runs of " + texts.texts(aggregate.runs()));
         } else if (node instanceof RowNode.Window window) {
             return "Window " + window.calls().stream().map(texts::of).collect(Collectors.joining(", "))
                     + (window.partition().isEmpty() ? "" : " partition by " + texts.texts(window.partition()))
-                    + (window.order().isEmpty() ? "" : " order by " + texts.terms(window.order()));
+                    + (window.order().isEmpty() ? "" : " order by " + texts.terms(window.order()))
+                    + (window.isPresorted() ? ", as the rows come" : "");
         } else if (node instanceof RowNode.Unnest unnest) {
             return "Unnest " + texts.text(unnest.collection()) + (unnest.outer() ? ", outer" : "");
         }

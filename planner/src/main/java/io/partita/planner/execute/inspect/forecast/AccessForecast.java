@@ -6,14 +6,14 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.CostModel;
-import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.plan.TableAccess;
-import io.partita.planner.model.predicate.PredicateKinds;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -80,7 +80,8 @@ final class AccessForecast {
             BranchExtent together =
                     new BranchExtent(one.target(), one.parts().times(outer.rows()), items, false, one.fetchesItems());
             AccessCost whole = modelled(ofKey.access(), List.of(together), Amount.ALL);
-            cost = new AccessCost(ofKey.access(), whole.units(), cost.roundTrips(), whole.items(), whole.rows(), false);
+            cost = new AccessCost(
+                    ofKey.access(), whole.units(), cost.roundTrips(), whole.items(), whole.rows(), cost.runs(), false);
         }
         return new Flow(cost.rows(), List.of(cost));
     }
@@ -90,7 +91,7 @@ final class AccessForecast {
         List<String> columns = List.of(extent.target().key().partition().name());
         return parent != null
                 && range != null
-                && range.equals(new QueryRange(new Scalar.Argument(-1, true), null))
+                && range.equals(new QueryRange(LookedUp.of(-1), null))
                 && ofKey.items().equals(extent.items())
                 && !extent.target().mayHoldNulls()
                 && extent.target().table().rules().all(TableConstraint.ForeignKey.class).stream()
@@ -121,18 +122,19 @@ final class AccessForecast {
     }
 
     private AccessCost modelled(TableAccess access, List<BranchExtent> branches, Amount wanted) {
-        Amount passing = access.filter() == null ? Amount.ONE : Amount.FILTERED;
+        Cardinality shares = access.estimate().cardinality();
+        Amount passing = access.filter() == null ? Amount.ONE : new Amount(0, shares.filtered(), 1);
+        Amount qualifying = access.remainder() == null ? passing : new Amount(0, shares.qualifying(), 1);
         Amount units = Amount.ZERO;
         Amount items = Amount.ZERO;
         Amount rows = Amount.ZERO;
         double roundTrips = 0;
         for (BranchExtent branch : branches) {
             AccessTarget target = branch.target();
-            Amount yield = passing.times(remaining(access, target))
-                    .times(branch.isLookup() ? Amount.ONE.orLess() : Amount.ONE);
+            Amount yield = qualifying.times(branch.isLookup() ? Amount.ONE.orLess() : Amount.ONE);
             Amount needed = wanted.per(yield);
-            if (yield.expected() < 1 && !(access.path() instanceof AccessPath.KeyRange)) {
-                // A query or scan with a condition asks for whole pages.
+            if (yield.expected() < 1 && isScan(access)) {
+                // A scan with a condition asks for whole pages.
                 needed = needed.atLeast(Amount.guess(CostModel.itemsOfAPage(target.size())));
             }
             boolean isOnePart = branches.size() == 1 && branch.parts().most() <= 1;
@@ -142,29 +144,18 @@ final class AccessForecast {
                                     ? needed
                                     : needed.orLess().orMore());
             CostModel cost = model(access, target.isGlobalIndex());
-            Estimate estimate = cost.range(target, read.expected());
+
             units = units.plus(branch.units(read, cost));
             if (branch.fetchesItems()) {
                 TableDescription.Size table = target.table().description().size();
-                units = units.plus(read.times(passing)
-                        .map(keys -> model(access, false).lookups(table, keys).readUnits()));
-                estimate = cost.fetching(estimate, table);
+                units = units.plus(
+                        read.times(passing).map(keys -> model(access, false).lookups(table, keys)));
             }
-            roundTrips = Math.max(roundTrips, estimate.roundTrips());
+            roundTrips = Math.max(roundTrips, CostModel.roundTrips(target, read.expected(), branch.fetchesItems()));
             items = items.plus(read);
             rows = rows.plus(read.times(yield));
         }
-        return new AccessCost(access, units, roundTrips, items, rows.atMost(wanted), false);
-    }
-
-    /** A remainder on times of the key only repeats the range. */
-    private static Amount remaining(TableAccess access, AccessTarget target) {
-        if (access.remainder() == null) {
-            return Amount.ONE;
-        }
-        return !isScan(access) && PredicateKinds.areTimesOf(access.remainder(), target.key()::contains)
-                ? Amount.ONE.orLess()
-                : Amount.FILTERED;
+        return new AccessCost(access, units, roundTrips, items, rows.atMost(wanted), 1, false);
     }
 
     private CostModel model(TableAccess access, boolean isGlobalIndex) {
@@ -175,7 +166,8 @@ final class AccessForecast {
     /** The size of a table says what its scan costs. Only the rows that a condition keeps are open. */
     private boolean deservesTrial(AccessCost modelled) {
         TableAccess access = modelled.access();
-        return (!isWhole(access) || modelled.units().isGuess())
+        return access.estimate().cardinality().narrowing().stream().noneMatch(LookedUp::isIn)
+                && (!isWhole(access) || modelled.units().isGuess())
                 && (isScan(access)
                                 ? modelled.units().expected()
                                 : modelled.units().least())
@@ -188,6 +180,7 @@ final class AccessForecast {
         if (!trial.isComplete() && trial.items() == 0) {
             return modelled;
         }
+        boolean isSampled = modelled.access().estimate().cardinality().source() == Cardinality.Source.SAMPLE;
         boolean isAllNeeded = wanted.least() > trial.rows() || wanted.least() == wanted.expected();
         boolean isEnough =
                 trial.isComplete() && (trial.rows() < wanted.expected() || wanted.most() == wanted.expected());
@@ -195,7 +188,8 @@ final class AccessForecast {
             double found = measured.doubleValue();
             double most = isEnough ? found : Math.max(found, model.most());
             // The geometric mean is off by the smallest factor, wherever the truth lies between the bounds.
-            double expected = trial.isComplete() || Double.isInfinite(most) ? found : Math.sqrt(found * most);
+            double between = Double.isInfinite(most) ? found : Math.sqrt(found * most);
+            double expected = trial.isComplete() ? found : isSampled ? Math.max(found, model.expected()) : between;
             return new Amount(isAllNeeded ? Math.max(found, model.least()) : model.least(), expected, most);
         };
         return new AccessCost(
@@ -204,6 +198,7 @@ final class AccessForecast {
                 modelled.roundTrips(),
                 corrected.apply(modelled.items(), trial.items()),
                 corrected.apply(modelled.rows(), trial.rows()),
+                1,
                 false);
     }
 

@@ -13,18 +13,18 @@ record BranchExtent(AccessTarget target, Amount parts, Amount items, boolean isL
 
     /** The cost of reading so many of its items, without that of fetching them. */
     Amount units(Amount read, CostModel cost) {
-        double smallest = cost.range(target, 0).readUnits();
+        double smallest = cost.range(target, 0);
         if (isLookup) {
-            double each = cost.lookups(target.size(), 1).readUnits();
+            double each = cost.lookups(target.size(), 1);
             return read.times(new Amount(smallest, each, each));
         }
-        double count = Math.max(1, parts.expected());
-        Amount together = read.map(some -> cost.range(target, some).readUnits());
+
+        Amount together = read.map(some -> cost.range(target, some));
         return parts.most() == 0
                 ? Amount.ZERO
                 : new Amount(
                         Math.max(together.least(), parts.least() * smallest),
-                        count * cost.range(target, read.expected() / count).readUnits(),
+                        cost.ranges(target, read.expected(), parts.expected()),
                         together.most() + (parts.most() - 1) * smallest);
     }
 }

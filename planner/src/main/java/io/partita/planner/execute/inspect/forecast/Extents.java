@@ -6,38 +6,43 @@ import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.ColumnRange;
-import io.partita.planner.model.path.Combinations;
-import io.partita.planner.model.path.CostModel;
 import io.partita.planner.model.path.QueryRange;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.AccessHints;
 import io.partita.planner.model.plan.TableAccess;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds out how many items the branches of an access path have. */
 record Extents(Evidence evidence, GivenValues values) {
-    /** Only its rows are used, which do not depend on consistency. */
-    private static final CostModel MODEL = new CostModel(false);
 
     List<BranchExtent> of(TableAccess access) {
         return access.parts().stream()
                 .filter(part -> !values.excludeAll(part.filter()))
-                .flatMap(part -> of(part.path(), part.hints()))
+                .flatMap(part -> of(part.path(), part, 1))
                 .toList();
     }
 
-    private Stream<BranchExtent> of(AccessPath path, AccessHints hints) {
+    private Stream<BranchExtent> of(AccessPath path, TableAccess access, int branches) {
         if (path instanceof AccessPath.Nothing) {
             return Stream.empty();
         } else if (path instanceof AccessPath.FanOut fanOut) {
-            return fanOut.branches().stream().flatMap(branch -> of(branch, hints));
+            return fanOut.branches().stream()
+                    .flatMap(branch -> of(branch, access, fanOut.branches().size()));
         }
-        return Stream.of(branch(path, target(path.targets().get(0)), hints));
+        Cardinality all = access.estimate().cardinality();
+        // A guess is for one value of each list, while the sample has seen all values.
+        UnaryOperator<Amount> items = ranges -> all.source() == Cardinality.Source.GUESS
+                ? Amount.guess(all.items() / all.ranges()).times(ranges)
+                : Amount.guess(all.items() / branches);
+        return Stream.of(branch(path, target(path.targets().get(0)), access.hints(), items));
     }
 
-    private BranchExtent branch(AccessPath path, AccessTarget target, AccessHints hints) {
+    /** @param items the estimate of the planner, for a number of ranges */
+    private BranchExtent branch(AccessPath path, AccessTarget target, AccessHints hints, UnaryOperator<Amount> items) {
         if (path instanceof AccessPath.KeyLookup) {
             return new BranchExtent(target, Amount.ONE, Amount.ONE, true, false);
         } else if (path instanceof AccessPath.BatchKeyLookup lookup) {
@@ -49,11 +54,11 @@ record Extents(Evidence evidence, GivenValues values) {
             Amount guards = lookup.values().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
             return new BranchExtent(target, guards, guards, true, true);
         } else if (path instanceof AccessPath.KeyQuery query) {
-            return query(target, query.range(), false);
+            return query(target, query.range(), false, items);
         } else if (path instanceof AccessPath.IndexQuery query) {
-            return query(target, query.range(), query.fetchesItems());
+            return query(target, query.range(), query.fetchesItems(), items);
         } else if (path instanceof AccessPath.KeyRange range) {
-            return range(target, range);
+            return range(target, range, items);
         } else if (path instanceof AccessPath.SegmentedScan scan) {
             Amount share = hints.only() == null
                     ? Amount.ONE
@@ -73,27 +78,22 @@ record Extents(Evidence evidence, GivenValues values) {
         return scalars.stream().map(values::keys).reduce(Amount::plus).orElse(Amount.ONE);
     }
 
-    private BranchExtent query(AccessTarget target, QueryRange range, boolean fetchesItems) {
+    private BranchExtent query(
+            AccessTarget target, QueryRange range, boolean fetchesItems, UnaryOperator<Amount> items) {
         Amount collections = range.values().stream().map(values::keys).reduce(Amount.ONE, Amount::times);
-        Amount each = target.isUniqueBy(range.fixed())
-                ? Amount.ONE.orLess()
-                : Amount.guess(
-                        MODEL.query(target, range, target.index() == null).rows());
-        return new BranchExtent(target, collections, each.times(collections).atMost(all(target)), false, fetchesItems);
+        Amount read = target.isUniqueBy(range.fixed()) ? collections.orLess() : items.apply(collections);
+        return new BranchExtent(target, collections, read.atMost(all(target)), false, fetchesItems);
     }
 
-    private BranchExtent range(AccessTarget target, AccessPath.KeyRange path) {
+    private BranchExtent range(AccessTarget target, AccessPath.KeyRange path, UnaryOperator<Amount> items) {
         ColumnRange range = path.range();
         Amount parts = range.equal().stream().map(this::keys).reduce(Amount.ONE, Amount::times);
-        Amount each = path.spansAll()
+        Amount read = path.spansAll()
                 ? all(target)
-                : target.isUniqueBy(path.key().attributesWithin(range.fixed()))
-                        ? Amount.ONE.orLess()
-                        : Amount.guess(MODEL.keyRange(target, range).rows() / Combinations.count(range.equal()));
+                : target.isUniqueBy(path.key().attributesWithin(range.fixed())) ? parts.orLess() : items.apply(parts);
         Amount buckets =
                 Amount.of(path.key().hasBuckets() && path.reach() != Reach.EQUALITY ? IndexBuckets.ALL.size() : 1);
-        return new BranchExtent(
-                target, parts.times(buckets), each.times(parts).atMost(all(target)), false, path.fetchesItems());
+        return new BranchExtent(target, parts.times(buckets), read.atMost(all(target)), false, path.fetchesItems());
     }
 
     /** All items of a table or index. */

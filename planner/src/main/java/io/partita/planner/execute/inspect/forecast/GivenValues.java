@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -21,7 +22,9 @@ public record GivenValues(Arguments arguments) implements KnownValues {
     /** Whether a scalar needs no row of another table, and can be evaluated without an effect. */
     boolean suffice(@Nullable Scalar scalar) {
         if (scalar instanceof Scalar.Call call) {
-            return call.function().isDeterministic() && call.operands().stream().allMatch(this::suffice);
+            return call.function().isDeterministic()
+                    && !(call.function() instanceof LookedUp.OfSubquery)
+                    && call.operands().stream().allMatch(this::suffice);
         }
         return scalar instanceof Scalar.Argument argument
                 ? argument.slot() >= 0 && argument.slot() < arguments.values().size()

@@ -57,11 +57,22 @@ final class RowForecast {
         } else if (node instanceof RowNode.Sort sort) {
             return of(sort.input(), sort.presorted() > 0 ? wanted.orMore() : Amount.ALL);
         } else if (node instanceof RowNode.Window window) {
-            return of(window.input(), Amount.ALL);
+            return of(window.input(), window.isPresorted() ? wanted.orMore() : Amount.ALL);
         } else if (node instanceof RowNode.Aggregate aggregate) {
-            return grouped(aggregate);
+            return aggregate.runs().isEmpty()
+                    ? grouped(aggregate)
+                    : multiplied(aggregate.input(), Amount.FILTERED, wanted);
         } else if (node instanceof RowNode.Qualify qualify) {
-            return multiplied(qualify.input(), Amount.FILTERED, wanted);
+            return qualify.ends()
+                    ? of(
+                            qualify.input(),
+                            values.rows(
+                                            ((Scalar.Call) qualify.predicate())
+                                                    .operands()
+                                                    .get(1),
+                                            SOME)
+                                    .orLess())
+                    : multiplied(qualify.input(), Amount.FILTERED, wanted);
         } else if (node instanceof RowNode.Distinct distinct) {
             return multiplied(distinct.input(), Amount.FILTERED, wanted);
         } else if (node instanceof RowNode.Unnest unnest) {
@@ -136,7 +147,7 @@ final class RowForecast {
         boolean isUnique = join.keys().stream().anyMatch(key -> key.right().equals(right.key()));
         Amount partners = join.keys().isEmpty()
                 ? right.rows()
-                : new Amount(0, 1, isUnique ? 1 : right.rows().most());
+                : new Amount(0, join.partners(), isUnique ? 1 : right.rows().most());
         Amount yield = yieldOf(join.kind(), partners, join.condition());
         boolean needsRight = join.kind() == JoinKind.INNER || join.kind() == JoinKind.SEMI;
         Flow left = of(
@@ -152,11 +163,12 @@ final class RowForecast {
         Flow ofKey = ofOuterRow(join.right(), Amount.ALL);
         Amount yield = yieldOf(join.kind(), ofKey.rows().orLess(), join.condition());
         Flow left = of(join.left(), wanted.per(yield));
-        boolean areDistinct =
-                join.lookups().size() == 1 && join.lookups().get(0).equals(left.key());
+        boolean areDistinct = !join.hasBounds()
+                && join.lookups().size() == 1
+                && join.lookups().get(0).equals(left.key());
         Flow right = areDistinct && ofKey.costs().size() == 1
                 ? accesses.ofDistinctKeys(ofKey.costs().get(0), left)
-                : ofKey.times(left.rows().orLess(), BatchGetRequest.MAX_KEYS);
+                : ofKey.times(left.rows().orLess(), join.hasBounds() ? 1 : BatchGetRequest.MAX_KEYS);
         return left.plus(right).yielding(left.rows().times(yield));
     }
 

@@ -17,6 +17,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -31,7 +32,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** BatchGetItem: distinct keys, 100 a request, several requests at a time, items in the order of the keys. */
 final class BatchKeyReader {
@@ -44,7 +45,9 @@ final class BatchKeyReader {
         KeySchema schema = path.table().description().definition().key();
         Set<PrimaryKey> keys = new LinkedHashSet<>();
         for (KeyGroup group : path.groups()) {
-            addKeys(keys, schema, group, read.arguments());
+            read.arguments()
+                    .ofEachKey(() -> Stream.concat(group.partitions().stream(), group.sorts().stream()))
+                    .forEach(row -> addKeys(keys, schema, group, row));
         }
         if (keys.isEmpty()) {
             return Cursor.empty();
@@ -107,7 +110,9 @@ final class BatchKeyReader {
     private static boolean areOneValue(List<Scalar> candidates, Arguments arguments) {
         for (int place = 0; place < candidates.size(); place++) {
             Scalar value = compared(candidates.get(place));
-            if (Spread.isSpread(value) || (place > 0 && !repeats(value, compared(candidates.get(0)), arguments))) {
+            if (Spread.isSpread(value)
+                    || LookedUp.isIn(value)
+                    || (place > 0 && !repeats(value, compared(candidates.get(0)), arguments))) {
                 return false;
             }
         }
@@ -149,11 +154,7 @@ final class BatchKeyReader {
 
     private static void addKeys(Set<PrimaryKey> keys, KeySchema schema, KeyGroup group, Arguments arguments) {
         KeyAttribute sort = schema.sort();
-        Set<List<AttributeValue>> pairs = sort == null ? null : lookedUp(group, arguments);
-        if (sort != null && pairs != null) {
-            pairs.forEach(pair -> addKeys(keys, schema.partition(), sort, group, pair, arguments));
-            return;
-        }
+
         List<AttributeValue> sorts =
                 sort == null ? List.of() : values(sort, MAX_SORT_KEY_BYTES, group.sorts(), arguments);
         List<AttributeValue> partitions =
@@ -169,52 +170,10 @@ final class BatchKeyReader {
         }
     }
 
-    /**
-     * The pairs of values, where both halves of the key are looked up by one join: the product of the values would be
-     * many more. Null where they are not.
-     */
-    private static @Nullable Set<List<AttributeValue>> lookedUp(KeyGroup group, Arguments arguments) {
-        return group.partitions().size() == 1
-                        && group.sorts().size() == 1
-                        && compared(group.partitions().get(0)) instanceof Scalar.Argument partition
-                        && compared(group.sorts().get(0)) instanceof Scalar.Argument sort
-                        && Spread.isLookedUp(partition)
-                        && Spread.isLookedUp(sort)
-                ? arguments.pairs(partition.slot(), sort.slot())
-                : null;
-    }
-
     /** The scalar, or what it names keys of. */
     private static Scalar compared(Scalar scalar) {
         Scalar time = TimeKeys.time(scalar);
         return time == null ? scalar : time;
-    }
-
-    private static void addKeys(
-            Set<PrimaryKey> keys,
-            KeyAttribute partition,
-            KeyAttribute sort,
-            KeyGroup group,
-            List<AttributeValue> pair,
-            Arguments arguments) {
-        Scalar ofPartition = group.partitions().get(0);
-        Scalar ofSort = group.sorts().get(0);
-        for (AttributeValue first : named(ofPartition, pair.get(0), arguments)) {
-            AttributeValue partitionValue = KeyValues.candidate(partition, MAX_PARTITION_KEY_BYTES, ofPartition, first);
-            for (AttributeValue second : named(ofSort, pair.get(1), arguments)) {
-                AttributeValue sortValue = KeyValues.candidate(sort, MAX_SORT_KEY_BYTES, ofSort, second);
-                if (partitionValue != null && sortValue != null) {
-                    keys.add(new PrimaryKey(partitionValue, sortValue));
-                }
-            }
-        }
-    }
-
-    /** The keys that a value names: itself, or the ways in which a time is written. */
-    private static List<AttributeValue> named(Scalar scalar, AttributeValue value, Arguments arguments) {
-        return scalar instanceof Scalar.Call call && call.function() instanceof TimeKeys times
-                ? times.spellings(value, call.operands(), arguments)
-                : List.of(value);
     }
 
     private static List<AttributeValue> values(

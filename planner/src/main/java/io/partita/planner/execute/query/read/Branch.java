@@ -15,6 +15,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
@@ -68,6 +69,12 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             int common = Math.min(own.size(), others.size());
             return !own.subList(0, common).equals(others.subList(0, common));
         }
+        if (key.sort() instanceof KeyCondition.Compare one
+                && other.key.sort() instanceof KeyCondition.Compare two
+                && one.comparator() == Comparator.EQUAL
+                && two.comparator() == Comparator.EQUAL) {
+            return !one.value().equals(two.value());
+        }
         return isBehind(key.sort(), other.key.sort()) || isBehind(other.key.sort(), key.sort());
     }
 
@@ -98,10 +105,13 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
         Set<Identity> seen = new HashSet<>();
         for (AccessPath path : paths) {
             Target target = Target.of(path);
-            for (KeyCondition key : target.keys(arguments)) {
-                if (paths.size() == 1 || seen.add(new Identity(target.indexName(), key))) {
-                    requireFew(branches.size() + 1, target.table());
-                    branches.add(new Branch(target.table(), target.index(), key, target.ascending()));
+            List<Arguments> rows = arguments.ofEachKey(target.range()::scalars);
+            for (Arguments row : rows) {
+                for (KeyCondition key : target.keys(row)) {
+                    if ((paths.size() == 1 && rows.size() == 1) || seen.add(new Identity(target.indexName(), key))) {
+                        requireFew(branches.size() + 1, target.table());
+                        branches.add(new Branch(target.table(), target.index(), key, target.ascending()));
+                    }
                 }
             }
         }
@@ -195,7 +205,12 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             KeyAttribute ranged = range.ranged(schema);
             SortRanges.Filled sort = ranged == null || range.sort() == null
                     ? SortRanges.Filled.EVERYTHING
-                    : SortRanges.fill(ranged, range.sort(), arguments, isTableKey(ranged), takesAny(ranged));
+                    : SortRanges.fill(
+                            ranged,
+                            range.sort(),
+                            arguments,
+                            () -> isTableKey(ranged) && range.scalars().noneMatch(LookedUp::isIn),
+                            takesAny(ranged));
             return sort.isNothing() ? List.of() : Collections.singletonList(sort.condition());
         }
 

@@ -37,6 +37,11 @@ public record Demand(long items, boolean bounded, boolean waitsForEnd, long like
         return isAll() ? this : new Demand(UNKNOWN, bounded, waitsForEnd, likely);
     }
 
+    /** An unknown number of items, even if all rows are wanted, so that pages begin small. */
+    public Demand pageByPage() {
+        return new Demand(UNKNOWN, bounded, waitsForEnd);
+    }
+
     /** The same where the wanted rows probably take about one item each. */
     public Demand ofAboutAsManyItems() {
         return isAll() ? this : new Demand(UNKNOWN, bounded, waitsForEnd, expected());

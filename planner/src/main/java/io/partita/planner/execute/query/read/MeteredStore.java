@@ -24,6 +24,7 @@ import io.partita.planner.model.session.Execution;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ public final class MeteredStore {
     private final double maxReadUnits;
     private final @Nullable ReadGate gate;
     private final ReadState state;
+    private final AtomicLong evaluated = new AtomicLong();
+    private final AtomicLong passed = new AtomicLong();
 
     /**
      * The store for an execution.
@@ -120,7 +123,7 @@ public final class MeteredStore {
         }
     }
 
-    Page scan(ScanRequest request) {
+    public Page scan(ScanRequest request) {
         return scan(request, null);
     }
 
@@ -178,6 +181,7 @@ public final class MeteredStore {
      */
     public WriteOutcome write(WriteRequest request) {
         execution.checkRunning();
+        execution.countEffect();
         WriteOutcome outcome;
         try {
             outcome = new WriteOutcome.Done(execution.apply(() -> store.write(request)));
@@ -190,6 +194,7 @@ public final class MeteredStore {
     /** Does writes that are independent of each other; each counts as one request. */
     public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
         execution.checkRunning();
+        execution.countEffect();
         List<WriteOutcome> outcomes = execution.apply(() -> store.writeEach(requests));
         outcomes.forEach(this::tallied);
         return outcomes;
@@ -227,7 +232,19 @@ public final class MeteredStore {
         return (int) Math.max(1, Math.min(Reduction.MAX_MEGABYTES, left / MOST_OF_A_PAGE / pages));
     }
 
+    /** The items that its pages have evaluated. */
+    long itemsRead() {
+        return evaluated.get();
+    }
+
+    /** Those of them that have passed the filter. */
+    long itemsReturned() {
+        return passed.get();
+    }
+
     private Page tallied(Page page) {
+        evaluated.addAndGet(page.scannedCount());
+        passed.addAndGet(page.count());
         tally(page.consumed(), page.scannedCount(), page.count());
         return page;
     }

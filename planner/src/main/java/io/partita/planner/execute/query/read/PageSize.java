@@ -21,6 +21,9 @@ record PageSize(
         int first,
         @Nullable Preview preview) {
 
+    /** The first page where it is unknown how many items the wanted rows take. */
+    static final int FIRST_ITEMS = 32;
+
     PageSize(long wanted, boolean everyItemCounts, int most, @Nullable Preview preview) {
         this(wanted, everyItemCounts, most, 0, preview);
     }

@@ -221,6 +221,10 @@ final class QueryReader {
         }
         if (read.demand().likely() > 0) {
             first = read.demand().firstPage();
+        } else if (first == 0
+                && !read.demand().isAll()
+                && (!everyItemCounts || read.demand().expected() == 0)) {
+            first = Math.max(PageSize.FIRST_ITEMS, read.demand().firstPage());
         }
         if (merged) {
             most = Math.min(most, itemsOfMergedPage(branches.size()));

@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads ranges of an ordered table or index. */
 final class RangeReader {
-    /** The first page where it is unknown how many items the wanted rows take. */
-    private static final int FIRST_ITEMS = 32;
 
     private final AccessRead read;
     private final AccessPath.KeyRange path;
@@ -161,7 +159,9 @@ final class RangeReader {
     }
 
     private int firstPage() {
-        return read.demand().firstPage() == 0 ? FIRST_ITEMS : read.demand().firstPage();
+        return read.demand().firstPage() == 0
+                ? PageSize.FIRST_ITEMS
+                : read.demand().firstPage();
     }
 
     /** Pages begin small where only some rows are wanted, and double. */

@@ -42,7 +42,7 @@ public record ReadContext(
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity()),
+                new StatementScans(execution.options().scanLimitUnits(), UnaryOperator.identity(), table -> {}),
                 false,
                 ReadState.CURRENT);
     }

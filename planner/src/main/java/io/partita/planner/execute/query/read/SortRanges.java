@@ -16,6 +16,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.QueryRange;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,9 +47,9 @@ final class SortRanges {
             KeyAttribute attribute,
             QueryRange.SortRange range,
             Arguments arguments,
-            boolean strict,
+            BooleanSupplier strict,
             boolean takesEmpty) {
-        return strict || fits(attribute, range, arguments)
+        return fits(attribute, range, arguments) || strict.getAsBoolean()
                 ? fill(attribute, range, arguments, takesEmpty)
                 : Filled.NOTHING;
     }

@@ -9,12 +9,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The scans of one statement that may only run because they cost little. Safe to share between threads. */
 public final class StatementScans {
     private final UnaryOperator<SqlTable> latest;
+    private final Consumer<String> doubts;
     private final ScanQuota ofStatement;
 
     private volatile boolean limited;
@@ -28,15 +30,21 @@ public final class StatementScans {
      *
      * @param limitUnits what they may cost together
      * @param latest a table as it was described last
+     * @param doubts hears of a table of which a read had far more items than expected
      */
-    public StatementScans(double limitUnits, UnaryOperator<SqlTable> latest) {
+    public StatementScans(double limitUnits, UnaryOperator<SqlTable> latest, Consumer<String> doubts) {
+        this.doubts = doubts;
         this.latest = latest;
         this.ofStatement = new ScanQuota(limitUnits);
     }
 
     /** The same limits, for a statement of which nothing has begun. */
     public StatementScans afresh() {
-        return new StatementScans(ofStatement.limit(), latest);
+        return new StatementScans(ofStatement.limit(), latest, doubts);
+    }
+
+    void doubt(SqlTable table) {
+        doubts.accept(table.name());
     }
 
     /** Whether one of them will be stopped if it meets more than is expected, so that nothing is written before it ends. */

@@ -42,18 +42,22 @@ public final class TableReader {
         } else if (path instanceof AccessPath.UniqueLookup lookup) {
             return UniqueReader.open(read, lookup);
         } else if (path instanceof FanOut fanOut) {
-            return QueryReader.open(read, fanOut.branches(), fanOut.merged());
+            return new WatchedItems(read, QueryReader.open(read, fanOut.branches(), fanOut.merged()));
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.open(read, scan);
+        } else if (RacingPaths.applies(read)) {
+            return new RacingPaths(read, path);
         } else if (path instanceof AccessPath.KeyRange range) {
-            return RacingRanges.applies(range, demand) ? new RacingRanges(read, range) : RangeReader.open(read, range);
+            return new WatchedItems(read, RangeReader.open(read, range));
         } else if (path instanceof AccessPath.Union union) {
             return UnitedItems.open(read, union);
         } else if (path instanceof AccessPath.Nothing) {
             return Cursor.empty();
         }
         Item guarded = UniqueReader.beforeIndex(read);
-        return guarded == null ? QueryReader.open(read, List.of(path), true) : Cursor.of(List.of(guarded));
+        return guarded == null
+                ? new WatchedItems(read, QueryReader.open(read, List.of(path), true))
+                : Cursor.of(List.of(guarded));
     }
 
     /** The items of one access after another. */
@@ -77,6 +81,7 @@ public final class TableReader {
                 for (Page page = counts.next(); page != null; page = counts.next()) {
                     count += page.count();
                 }
+                WatchedItems.judge(read, count);
                 return count;
             }
         }
@@ -99,7 +104,9 @@ public final class TableReader {
 
     /** Whether {@link #open(TableAccess, ReadContext, Demand, PageWork)} can read an access, and that is worth it. */
     public static boolean takesWork(TableAccess access, ReadContext context, boolean keepsOrder) {
-        if (access.path() instanceof SegmentedScan scan) {
+        if (access.path().rival() != null) {
+            return false;
+        } else if (access.path() instanceof SegmentedScan scan) {
             return !scan.fetchesItems();
         } else if (access.path() instanceof AccessPath.KeyRange range) {
             return !range.fetchesItems()
@@ -123,17 +130,19 @@ public final class TableReader {
     public static Cursor<Item> open(TableAccess access, ReadContext context, Demand demand, PageWork work) {
         AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand, work);
         if (access.path() instanceof AccessPath.KeyRange range) {
-            return RangeReader.open(read, range);
+            return new WatchedItems(read, RangeReader.open(read, range));
         }
         return access.path() instanceof SegmentedScan scan
                 ? ScanReader.open(read, scan)
-                : QueryReader.open(read, List.of(access.path()), true);
+                : new WatchedItems(read, QueryReader.open(read, List.of(access.path()), true));
     }
 
     private static @Nullable PageStream counts(AccessRead read) {
         AccessPath path = read.access().path();
         if (isOfOtherSegment(read.access())) {
             return PageStream.EMPTY;
+        } else if (RacingPaths.applies(read)) {
+            return null;
         } else if (path instanceof SegmentedScan scan) {
             return ScanReader.counts(read, scan);
         } else if (path instanceof AccessPath.KeyRange range) {

@@ -19,6 +19,7 @@ import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Packing;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -101,31 +102,38 @@ final class UniqueReader {
     }
 
     private Set<PrimaryKey> guardKeys() {
+        Set<PrimaryKey> all = new LinkedHashSet<>();
+        read.arguments()
+                .ofEachKey(() -> path.values().stream().flatMap(List::stream))
+                .forEach(row -> addGuardKeys(all, row));
+        return all;
+    }
+
+    private void addGuardKeys(Set<PrimaryKey> keys, Arguments arguments) {
         List<List<AttributeValue>> choices = new ArrayList<>();
         long count = 1;
         for (int i = 0; i < path.values().size(); i++) {
-            choices.add(spellings(path.parts().get(i), path.values().get(i)));
+            choices.add(spellings(path.parts().get(i), path.values().get(i), arguments));
             count *= choices.get(i).size();
             BatchKeyReader.requireFew(count);
         }
-        Set<PrimaryKey> keys = new LinkedHashSet<>();
+
         Combinations.of(choices)
                 .forEach(values ->
                         keys.add(new PrimaryKey(path.constraint().pack(new ArrayList<>(values)), GuardItems.NO_ROW)));
-        return keys;
     }
 
     /** A guard has a timestamp as a local time or in UTC. The remainder tells which of their rows qualify. */
-    private List<AttributeValue> spellings(KeyPart part, List<Scalar> scalars) {
+    private List<AttributeValue> spellings(KeyPart part, List<Scalar> scalars, Arguments arguments) {
         Set<AttributeValue> spellings = new LinkedHashSet<>();
         for (Scalar scalar : scalars) {
-            AttributeValue bound = Objects.requireNonNullElse(
-                    scalar.evaluate(Row.EMPTY, read.arguments()), AttributeValue.nullValue());
+            AttributeValue bound =
+                    Objects.requireNonNullElse(scalar.evaluate(Row.EMPTY, arguments), AttributeValue.nullValue());
             for (AttributeValue value : Spread.isSpread(scalar) ? Spread.elements(bound) : List.of(bound)) {
                 if (part.type().isTimestamp()) {
                     List<Scalar> time = List.of(new Scalar.Constant(value));
-                    spellings.add(Packing.EARLIER.evaluate(time, Row.EMPTY, read.arguments()));
-                    spellings.add(Packing.LATER.evaluate(time, Row.EMPTY, read.arguments()));
+                    spellings.add(Packing.EARLIER.evaluate(time, Row.EMPTY, arguments));
+                    spellings.add(Packing.LATER.evaluate(time, Row.EMPTY, arguments));
                 } else {
                     spellings.add(value);
                 }

@@ -6,6 +6,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 
 /** A converted subtree: what yields its rows, and its columns in terms of them. */
@@ -20,17 +21,42 @@ sealed interface ConvertedRelation {
      * A table whose path is not chosen yet, because that depends on what is above it; its rows are items.
      *
      * @param subqueries conditions with subqueries, which are executed for the items that are read
+     * @param implied comparisons that the conditions on joined tables imply
      */
-    record Leaf(ItemsRel items, List<Scalar> fields, List<Scalar> subqueries) implements ConvertedRelation {
+    record Leaf(ItemsRel items, List<Scalar> fields, List<Scalar> subqueries, List<Scalar.Call> implied)
+            implements ConvertedRelation {
+        Leaf(ItemsRel items, List<Scalar> fields) {
+            this(items, fields, List.of(), List.of());
+        }
+
+        Leaf implying(Scalar.Call comparison) {
+            return new Leaf(
+                    items,
+                    fields,
+                    subqueries,
+                    Stream.concat(implied.stream(), Stream.of(comparison)).toList());
+        }
+
+        /** The same for a lookup that gives these fields their values itself. */
+        Leaf withoutImplied(List<Scalar> given) {
+            return new Leaf(
+                    items,
+                    fields,
+                    subqueries,
+                    implied.stream()
+                            .filter(each -> !given.contains(each.operands().get(0)))
+                            .toList());
+        }
+
         @Override
         public Leaf withFields(List<Scalar> newFields) {
-            return new Leaf(items, newFields, subqueries);
+            return new Leaf(items, newFields, subqueries, implied);
         }
 
         Leaf where(Scalar subquery) {
             List<Scalar> more = new ArrayList<>(subqueries);
             more.add(subquery);
-            return new Leaf(items, fields, more);
+            return new Leaf(items, fields, more, implied);
         }
     }
 

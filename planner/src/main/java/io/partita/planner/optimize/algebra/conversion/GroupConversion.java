@@ -27,8 +27,9 @@ final class GroupConversion {
      * The groups.
      *
      * @param rows that are grouped
+     * @param order over their columns, functions of the keys by which they are sorted
      */
-    ConvertedRelation.Rows convert(Aggregate aggregate, ConvertedRelation rows) {
+    ConvertedRelation.Rows convert(Aggregate aggregate, ConvertedRelation rows, List<SortTerm> order) {
         ConvertedRelation part = ofOneThread(rows);
         List<Scalar> keys = new ArrayList<>();
         aggregate.getGroupSet().forEach(key -> keys.add(part.fields().get(key)));
@@ -46,7 +47,10 @@ final class GroupConversion {
                                 : input.node(),
                         keys,
                         sets(aggregate),
-                        calls),
+                        calls,
+                        OrderedJoins.over(order, part.fields()).stream()
+                                .map(SortTerm::value)
+                                .toList()),
                 ConvertedRelation.columns(keys.size() + calls.size()),
                 groups,
                 input.units());

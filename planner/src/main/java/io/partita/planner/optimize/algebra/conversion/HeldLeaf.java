@@ -1,8 +1,8 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
-import io.partita.planner.model.expression.Spread;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
@@ -28,7 +28,7 @@ record HeldLeaf(
         List<Scalar> values = new ArrayList<>();
         List<Scalar> above = new ArrayList<>();
         for (Scalar conjunct : conjuncts) {
-            if (!isOfOuter(conjunct)) {
+            if (!LookedUp.isIn(conjunct)) {
                 same.add(conjunct);
             } else if (!isEquality(conjunct, keys, values)) {
                 above.add(conjunct);
@@ -39,7 +39,7 @@ record HeldLeaf(
         read.addAll(keys);
         read.addAll(above);
         ItemsRel items = leaf.items().with(same);
-        return new HeldLeaf(new ConvertedRelation.Leaf(items, read, List.of()), leaf.fields(), keys, values, above);
+        return new HeldLeaf(new ConvertedRelation.Leaf(items, read), leaf.fields(), keys, values, above);
     }
 
     /** Takes the sides of an equality: one reads the item alone, the other one the row around the subquery. */
@@ -49,12 +49,12 @@ record HeldLeaf(
         }
         Scalar one = call.operands().get(0);
         Scalar other = call.operands().get(1);
-        if (call.function() == ScalarFunctions.IN && other instanceof Scalar.Argument argument && !isOfOuter(one)) {
+        if (call.function() == ScalarFunctions.IN && other instanceof Scalar.Argument argument && !LookedUp.isIn(one)) {
             // So PushFilterRule says it.
             keys.add(one);
             values.add(Scalar.Outer.of(argument));
-        } else if (call.function() == ScalarFunctions.EQUAL && isOfOuter(one) != isOfOuter(other)) {
-            boolean turned = isOfOuter(one);
+        } else if (call.function() == ScalarFunctions.EQUAL && LookedUp.isIn(one) != LookedUp.isIn(other)) {
+            boolean turned = LookedUp.isIn(one);
             AttributePaths read = AttributePaths.of(List.of(turned ? one : other));
             if (read.isWhole() || !read.attributes().isEmpty()) {
                 return false;
@@ -65,13 +65,6 @@ record HeldLeaf(
             return false;
         }
         return true;
-    }
-
-    static boolean isOfOuter(Scalar scalar) {
-        return scalar instanceof Scalar.Outer
-                || Spread.isLookedUp(scalar)
-                || (scalar instanceof Scalar.Call call
-                        && call.operands().stream().anyMatch(HeldLeaf::isOfOuter));
     }
 
     /**

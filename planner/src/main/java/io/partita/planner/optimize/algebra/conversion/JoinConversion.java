@@ -1,28 +1,15 @@
 package io.partita.planner.optimize.algebra.conversion;
 
-import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.KeySchema.KeyAttribute;
-import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.constraint.KeyPart;
-import io.partita.planner.model.constraint.KeyParts;
-import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.Scalar;
-import io.partita.planner.model.expression.ScalarFunctions;
-import io.partita.planner.model.path.AccessChoice;
-import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.Estimate;
-import io.partita.planner.model.path.PackedTerms;
-import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
-import io.partita.planner.model.predicate.ComputedKey;
-import io.partita.planner.model.predicate.KnownValues;
+import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.optimize.algebra.conversion.JoinCondition.Equality;
-import io.partita.planner.optimize.path.ItemSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,16 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class JoinConversion {
     private final LeafAccess leaves;
     private final LookedUpSubtrees subtrees;
-
-    /**
-     * A way of looking rows up.
-     *
-     * @param right yields the tuples that are found
-     * @param lookups over the columns of the side that is there already
-     * @param units for all rows of that side
-     * @param partners that one row has
-     */
-    private record Lookup(RowNode right, List<Scalar> lookups, double units, double partners) {}
 
     JoinConversion(LeafAccess leaves, LookedUpSubtrees subtrees) {
         this.leaves = leaves;
@@ -56,6 +33,7 @@ final class JoinConversion {
                     convert(JoinKind.LEFT, right, left, condition.swapped(width)),
                     right.fields().size());
         }
+        leaves.estimator().noteChoice();
         ConvertedRelation.Rows leftRows = leaves.rows(left);
         ConvertedRelation.Rows ahead = lookedUp(kind, leftRows, right, condition, false);
         if (kind == JoinKind.INNER) {
@@ -69,7 +47,11 @@ final class JoinConversion {
                 ahead = turned(back, right.fields().size());
             }
         }
-        ConvertedRelation.Rows hashed = hashed(kind, leftRows, leaves.rows(right), condition);
+        ConvertedRelation partners =
+                kind == JoinKind.FULL ? right : ImpliedValues.ofPartners(left, right, condition, leaves);
+        // A lookup knows how many partners a row has.
+        Double rows = ahead != null && leaves.estimator().hasSamples() ? ahead.rows() : null;
+        ConvertedRelation.Rows hashed = hashed(kind, leftRows, leaves.rows(partners), condition, rows);
         return ahead != null && ahead.units() <= hashed.units() ? ahead : hashed;
     }
 
@@ -92,7 +74,7 @@ final class JoinConversion {
             ConvertedRelation sought,
             JoinCondition condition,
             boolean keepsOrder) {
-        Lookup lookup = kind == JoinKind.FULL ? null : lookup(there, sought, condition);
+        TableLookups.Way lookup = kind == JoinKind.FULL ? null : lookup(there, sought, condition);
         if (lookup == null) {
             return null;
         }
@@ -103,25 +85,31 @@ final class JoinConversion {
                 kind,
                 left.node(),
                 width,
-                lookup.lookups(),
+                lookup.values(),
                 lookup.right(),
                 found,
                 condition.keys(left.fields(), ConvertedRelation.columns(found)),
                 further(condition, width + found),
-                keepsOrder);
-        double rows = Math.max(1, there.rows() * lookup.partners());
-        return joined(kind, node, width, found, rows, there.units() + lookup.units());
+                keepsOrder,
+                lookup.hasBounds());
+        double rows = Math.max(
+                1,
+                there.rows()
+                        * (kind == JoinKind.INNER || kind == JoinKind.SEMI
+                                ? lookup.partners()
+                                : Math.max(1, lookup.partners())));
+        return joined(kind, node, width, found, rows, there.units() + there.rows() * lookup.units());
     }
 
-    private @Nullable Lookup lookup(ConvertedRelation.Rows there, ConvertedRelation sought, JoinCondition condition) {
+    private TableLookups.@Nullable Way lookup(
+            ConvertedRelation.Rows there, ConvertedRelation sought, JoinCondition condition) {
         if (sought instanceof ConvertedRelation.Leaf leaf) {
-            return lookup(there, leaf, condition);
+            return new TableLookups(leaves, subtrees).find(there, leaf, condition);
         }
-        return sought instanceof ConvertedRelation.Subtree subtree ? lookup(there, subtree, condition) : null;
+        return sought instanceof ConvertedRelation.Subtree subtree ? lookup(subtree, condition) : null;
     }
 
-    private @Nullable Lookup lookup(
-            ConvertedRelation.Rows there, ConvertedRelation.Subtree subtree, JoinCondition condition) {
+    private TableLookups.@Nullable Way lookup(ConvertedRelation.Subtree subtree, JoinCondition condition) {
         List<Integer> columns = new ArrayList<>();
         List<Scalar> lookups = new ArrayList<>();
         for (Equality equality : condition.equalities()) {
@@ -130,131 +118,49 @@ final class JoinConversion {
                 lookups.add(new Scalar.Column(equality.left()));
             }
         }
+
         return columns.isEmpty()
                 ? null
                 : subtrees.rows(subtree.node(), columns)
-                        .map(rows -> new Lookup(
+                        .map(rows -> new TableLookups.Way(
                                 rows.node(),
                                 lookups,
-                                there.rows() * rows.units() / Estimate.SPREAD_VALUES,
-                                rows.rows() / Estimate.SPREAD_VALUES))
+                                rows.units() / discount(rows),
+                                rows.rows() / discount(rows),
+                                false))
                         .orElse(null);
     }
 
-    /** The way by the cheapest key whose partition key is compared with something, or null. */
-    private @Nullable Lookup lookup(
-            ConvertedRelation.Rows there, ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        List<List<Equality>> ways = new ArrayList<>();
-        for (KeySchema key : keys(leaf.items().source())) {
-            KeyParts packed = PackedTerms.of(leaf.items().source().table(), key)
-                    .get(IndexBuckets.leading(key).name());
-            List<Equality> compared = new ArrayList<>(
-                    packed == null ? List.of() : comparedWith(packed.parts().get(0), leaf, condition));
-            for (KeyAttribute attribute : packed == null ? key.attributes() : List.<KeyAttribute>of()) {
-                Equality equality = comparedWith(attribute.name(), leaf, condition);
-                if (equality != null && compared.size() == key.attributes().indexOf(attribute)) {
-                    compared.add(equality);
-                }
-            }
-            ways.add(compared);
-        }
-        SqlTable table = leaf.items().source().table();
-        for (TableConstraint.Unique unique : table.unindexedUniques()) {
-            table.rowRules()
-                    .uniques()
-                    .get(unique.name())
-                    .parts()
-                    .forEach(part -> ways.add(comparedWith(part, leaf, condition)));
-        }
-        Lookup best = null;
-        for (List<Equality> compared : ways) {
-            Lookup found = compared.isEmpty() ? null : lookup(there, leaf, compared);
-            best = found != null && (best == null || found.units() < best.units()) ? found : best;
-        }
-        return best;
-    }
-
-    private static List<KeySchema> keys(ItemSource source) {
-        List<KeySchema> keys = new ArrayList<>();
-        if (source.index() == null) {
-            keys.add(source.table().description().definition().key());
-        }
-        for (IndexDefinition index : source.table().description().definition().indexes()) {
-            if (source.index() == null || index.name().equals(source.index())) {
-                keys.add(index.key());
-            }
-        }
-        return keys;
-    }
-
-    /** The comparison with the one part of a packed partition key, if there is one. */
-    private static List<Equality> comparedWith(KeyPart part, ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        PackedTerms terms = new PackedTerms(List.of(), KnownValues.CONSTANTS);
-        return condition.equalities().stream()
-                .filter(equality -> !equality.nullsMatch()
-                        && terms.isSame(part.value(), leaf.fields().get(equality.right())))
-                .limit(1)
-                .toList();
-    }
-
-    /** The comparison with this attribute, or with what is computed of it; or null. */
-    private static @Nullable Equality comparedWith(
-            String attribute, ConvertedRelation.Leaf leaf, JoinCondition condition) {
-        for (Equality equality : condition.equalities()) {
-            if (!equality.nullsMatch()
-                    && attribute.equals(ComputedKey.attributeOf(leaf.fields().get(equality.right())))) {
-                return equality;
-            }
-        }
-        return null;
-    }
-
-    private @Nullable Lookup lookup(
-            ConvertedRelation.Rows there, ConvertedRelation.Leaf leaf, List<Equality> compared) {
-        if (leaf.items().source().hints().access().only() != null) {
-            // Rows that a key finds belong to segment 0, so estimates would decide which segment has a row.
-            return null;
-        }
-        List<Scalar> one = new ArrayList<>();
-        List<Scalar> batch = new ArrayList<>();
-        List<Scalar> lookups = new ArrayList<>();
-        for (Equality equality : compared) {
-            Scalar attribute = leaf.fields().get(equality.right());
-            lookups.add(new Scalar.Column(equality.left()));
-            int slot = subtrees.slot(lookups.size() - 1);
-            one.add(new Scalar.Call(ScalarFunctions.EQUAL, List.of(attribute, new Scalar.Argument(slot, false))));
-            batch.add(new Scalar.Call(ScalarFunctions.IN, List.of(attribute, new Scalar.Argument(slot, true))));
-        }
-        AccessChoice ofOne = leaves.choose(leaf, one);
-        AccessChoice ofBatch = leaves.choose(leaf, batch);
-        if (!isKeyed(ofOne) || !isKeyed(ofBatch)) {
-            return null;
-        }
-        return new Lookup(
-                new RowNode.Compute(leaves.rows(leaf, ofBatch).node(), leaf.fields()),
-                lookups,
-                there.rows() * ofOne.estimate().readUnits(),
-                ofOne.estimate().rows());
-    }
-
-    private static boolean isKeyed(AccessChoice choice) {
-        return choice.path().reach() == Reach.EQUALITY && !(choice.path() instanceof AccessPath.Nothing);
+    /** Queries of a guessed size have the benefit of the doubt, because they stay cheap as the tables grow. */
+    private static double discount(ConvertedRelation.Rows rows) {
+        return RowTree.accesses(rows.node()).get(0).estimate().cardinality().source() == Cardinality.Source.GUESS
+                ? Estimate.SPREAD_VALUES
+                : 1;
     }
 
     // ---- holding one side ----
 
+    /** @param expected the rows of the join, or null if statistics say nothing of them */
     private ConvertedRelation.Rows hashed(
-            JoinKind kind, ConvertedRelation.Rows left, ConvertedRelation.Rows right, JoinCondition condition) {
+            JoinKind kind,
+            ConvertedRelation.Rows left,
+            ConvertedRelation.Rows right,
+            JoinCondition condition,
+            @Nullable Double expected) {
         boolean swaps = (kind == JoinKind.INNER || kind == JoinKind.FULL) && right.rows() > 2 * left.rows();
         return swaps
                 ? turned(
-                        held(kind, right, left, condition.swapped(left.fields().size())),
+                        held(kind, right, left, condition.swapped(left.fields().size()), expected),
                         right.fields().size())
-                : held(kind, left, right, condition);
+                : held(kind, left, right, condition, expected);
     }
 
     private ConvertedRelation.Rows held(
-            JoinKind kind, ConvertedRelation.Rows one, ConvertedRelation.Rows other, JoinCondition condition) {
+            JoinKind kind,
+            ConvertedRelation.Rows one,
+            ConvertedRelation.Rows other,
+            JoinCondition condition,
+            @Nullable Double expected) {
         ConvertedRelation.Rows left = one.tuples();
         ConvertedRelation.Rows right = other.tuples();
         int leftWidth = left.fields().size();
@@ -266,10 +172,17 @@ final class JoinConversion {
                 leftWidth,
                 rightWidth,
                 condition.keys(left.fields(), right.fields()),
-                further(condition, leftWidth + rightWidth));
+                further(condition, leftWidth + rightWidth),
+                expected == null ? 1 : expected / Math.max(1, left.rows()));
         double rows =
                 condition.equalities().isEmpty() ? left.rows() * right.rows() : Math.max(left.rows(), right.rows());
-        return joined(kind, node, leftWidth, rightWidth, rows, one.units() + other.units());
+        return joined(
+                kind,
+                node,
+                leftWidth,
+                rightWidth,
+                Objects.requireNonNullElse(expected, rows),
+                one.units() + other.units());
     }
 
     private static @Nullable Scalar further(JoinCondition condition, int width) {

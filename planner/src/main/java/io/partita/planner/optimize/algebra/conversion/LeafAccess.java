@@ -5,10 +5,13 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.plan.AggregateCall;
@@ -16,16 +19,18 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.predicate.ComputedKey;
-import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.predicate.PredicateSimplifier;
 import io.partita.planner.model.predicate.Presence;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.path.ItemSource;
 import io.partita.planner.optimize.path.PushedDown;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -44,20 +49,49 @@ public final class LeafAccess {
     private static final double FEW_ITEMS = 64;
 
     private static final double LOOKUP_UNITS = 0.5;
+    private static final double LARGE_COLLECTION = 50;
 
-    private final KnownValues known;
+    /** So many items of a range weigh as much as one lookup. */
+    private static final double ITEMS_OF_A_LOOKUP = 2.5;
+
+    /** Beyond its first items, a scan runs in parallel and near the data. */
+    private static final double SHORT_SCAN = 1_000;
+
+    private static final double SCANNED_ITEMS_OF_A_LOOKUP = 25;
+
+    /** An item that qualifies also has to be decoded and joined. */
+    private static final double SCANNED_ROWS_OF_A_LOOKUP = 6;
+
+    private final Estimator estimator;
     private final SessionOptions options;
     private final boolean repeated;
+    private boolean avoidsScans;
+
+    /** The search for the order of joins asks for the same paths many times. */
+    private final Map<LeafRequest, AccessChoice> choices = new HashMap<>();
+
+    private record LeafRequest(ConvertedRelation.Leaf leaf, List<Scalar> further) {}
 
     /**
      * Chooses paths of one query.
      *
      * @param repeated whether the query is executed for each row of another, so that no table should be scanned by it
      */
-    public LeafAccess(KnownValues known, SessionOptions options, boolean repeated) {
-        this.known = known;
+    public LeafAccess(Estimator estimator, SessionOptions options, boolean repeated) {
+        this.estimator = estimator;
         this.options = options;
         this.repeated = repeated;
+    }
+
+    /** For a subtree that a join looks up. It would repeat a scan for each batch, however small the table is. */
+    static LeafAccess ofLookups(Estimator estimator, SessionOptions options) {
+        LeafAccess leaves = new LeafAccess(estimator, options, false);
+        leaves.avoidsScans = estimator.hasSamples();
+        return leaves;
+    }
+
+    Estimator estimator() {
+        return estimator;
     }
 
     /** Rows, and by how many of the first wanted terms they are sorted. */
@@ -83,17 +117,25 @@ public final class LeafAccess {
     private boolean isHeld(ConvertedRelation.Leaf leaf, AccessChoice choice) {
         return repeated
                 && choice.path().reach() != Reach.EQUALITY
+                && !choice.departure().replacesKeys()
                 && (choice.presorted() == 0
                         || !leaf.subqueries().isEmpty()
-                        || conjuncts(leaf).stream().anyMatch(HeldLeaf::isOfOuter));
+                        || !choice.estimate()
+                                .cardinality()
+                                .narrowing()
+                                .containsAll(conjuncts(leaf).stream()
+                                        .filter(LookedUp::isIn)
+                                        .map(LookedUp::forKeys)
+                                        .toList()));
     }
 
-    private ConvertedRelation.Rows read(ConvertedRelation.Leaf leaf, AccessChoice choice) {
-        RowNode node = new RowNode.Access(leaf.items().source().hints().access(choice));
+    ConvertedRelation.Rows read(ConvertedRelation.Leaf leaf, AccessChoice choice) {
+        RowNode node = leaf.items().source().hints().items(choice, null);
         for (Scalar subquery : leaf.subqueries()) {
             node = new RowNode.Qualify(node, subquery);
         }
-        boolean counted = leaf.items().source().table().description().size().items() > 0
+        boolean counted = estimator.hasSample(leaf.items().source().table())
+                || leaf.items().source().table().description().size().items() > 0
                 || choice.path().reach().compareTo(Reach.OPEN) < 0
                 || choice.presorted() > 0;
         double rows = counted ? Math.max(1, choice.estimate().rows()) : UNCOUNTED_ROWS;
@@ -102,14 +144,21 @@ public final class LeafAccess {
     }
 
     private double units(ItemSource source, AccessChoice choice, boolean counted) {
-        double units = choice.estimate().readUnits();
+        double units = Math.max(
+                choice.estimate().readUnits(),
+                estimator.hasSample(source.table())
+                                && !(repeated && choice.path().reach() == Reach.ALL)
+                        ? unitsOfItems(choice)
+                        : unitsOfDoubt(choice));
         if (!(choice.path() instanceof AccessPath.SegmentedScan scan)) {
             return counted ? units : UNCOUNTED_UNITS;
         }
         ScanPolicy own = source.hints().access().scanPolicy();
         ScanPolicy policy = own == null ? options.scanPolicy() : own;
-        boolean refused = policy == ScanPolicy.REJECT
-                && ScanCost.of(scan, source.table(), options.consistentReads()).exceeds(options.scanLimitUnits());
+        boolean refused = avoidsScans
+                || (policy == ScanPolicy.REJECT
+                        && ScanCost.of(scan, source.table(), options.consistentReads())
+                                .exceeds(options.scanLimitUnits()));
         return (counted ? Math.max(units, leastUnits(scan)) : UNCOUNTED_UNITS) + (refused ? REFUSED_UNITS : 0);
     }
 
@@ -122,6 +171,28 @@ public final class LeafAccess {
         return repeated ? 0 : LOOKUP_UNITS * Math.min(BatchGetRequest.MAX_KEYS, (items - FEW_ITEMS) / 2);
     }
 
+    /** Read units hardly count small items. Where their number is known, they weigh by the time that they take beside a lookup. */
+    private static double unitsOfItems(AccessChoice choice) {
+        double items = choice.estimate().items();
+        double slow = choice.path().reach() == Reach.EQUALITY ? items : Math.min(items, SHORT_SCAN);
+        return LOOKUP_UNITS
+                * (slow / ITEMS_OF_A_LOOKUP
+                        + (items - slow)
+                                * (1 / SCANNED_ITEMS_OF_A_LOOKUP
+                                        + choice.estimate().cardinality().qualifying() / SCANNED_ROWS_OF_A_LOOKUP));
+    }
+
+    /** A probe cannot tell a large item collection from a huge one, so such a read weighs as much as a batch of lookups. */
+    private double unitsOfDoubt(AccessChoice choice) {
+        Cardinality read = choice.estimate().cardinality();
+        boolean isDoubtful = !estimator.isPlain()
+                && read.source() == Cardinality.Source.GUESS
+                && choice.path().reach() == Reach.EQUALITY
+                && choice.estimate().items() >= Math.max(LARGE_COLLECTION, read.items())
+                && read.narrowing().stream().noneMatch(LookedUp::isIn);
+        return isDoubtful ? LOOKUP_UNITS * BatchGetRequest.MAX_KEYS : 0;
+    }
+
     /** Whether the scan policy would refuse a scan among the reads of some rows. */
     static boolean isRefused(ConvertedRelation.Rows rows) {
         return rows.units() >= REFUSED_UNITS;
@@ -129,12 +200,24 @@ public final class LeafAccess {
 
     /** The conditions on the items of a table, as paths are chosen by. */
     List<Scalar> conjuncts(ConvertedRelation.Leaf leaf) {
-        return pushedDown(leaf, List.of(), List.of()).conjuncts();
+        return simplified(leaf.items().source(), leaf.items().conjuncts());
+    }
+
+    /** How many of the qualifying items have one value of some terms. */
+    double rowsOfRun(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
+        return estimator
+                .rowsOfValue(
+                        leaf.items().source().table(),
+                        conjuncts(leaf),
+                        terms.stream().map(SortTerm::value).toList())
+                .orElse(RelationConversion.GROUP);
     }
 
     /** The path to the items that satisfy these conjuncts too. */
     AccessChoice choose(ConvertedRelation.Leaf leaf, List<Scalar> further) {
-        return leaf.items().source().choose(pushedDown(leaf, further, List.of()), known);
+        return choices.computeIfAbsent(
+                new LeafRequest(leaf, further),
+                absent -> leaf.items().source().choose(pushedDown(leaf, further, List.of()), estimator));
     }
 
     /** The path to items in an order, if one delivers it. */
@@ -164,9 +247,9 @@ public final class LeafAccess {
         ItemSource source = leaf.items().source();
         return source.choose(
                 pushedDown(leaf, further, sorted)
-                        .withOrder(terms, source.table(), known)
+                        .withOrder(terms, source.table(), estimator)
                         .withRows(limit),
-                known);
+                estimator);
     }
 
     private Ordered ordered(ConvertedRelation.Leaf leaf, List<SortTerm> terms, AccessChoice choice) {
@@ -217,9 +300,17 @@ public final class LeafAccess {
                 && call.filter() == null;
     }
 
-    private static PushedDown pushedDown(ConvertedRelation.Leaf leaf, List<Scalar> further, List<Scalar> alsoRead) {
+    private PushedDown pushedDown(ConvertedRelation.Leaf leaf, List<Scalar> further, List<Scalar> alsoRead) {
         List<Scalar> conjuncts = new ArrayList<>(leaf.items().conjuncts());
+        conjuncts.addAll(leaf.implied());
         conjuncts.addAll(further);
+        if (!estimator.isPlain()) {
+            leaf.subqueries().stream()
+                    .flatMap(each -> PredicateSimplifier.conjunctsOf(each).stream())
+                    .map(LookedUp::forKeys)
+                    .filter(each -> LookedUp.hasSubquery(each) && !SubqueryFunction.isIn(each))
+                    .forEach(conjuncts::add);
+        }
         List<Scalar> read = new ArrayList<>(leaf.fields());
         read.addAll(alsoRead);
         read.addAll(leaf.subqueries());

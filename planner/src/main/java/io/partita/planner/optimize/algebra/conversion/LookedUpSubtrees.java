@@ -2,17 +2,15 @@ package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
-import io.partita.planner.model.expression.Spread;
-import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
-import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.optimize.algebra.node.ScalarOperator;
 import io.partita.planner.optimize.algebra.node.Types;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
+import io.partita.planner.optimize.estimate.Estimator;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +31,7 @@ public final class LookedUpSubtrees {
     /** A subtree of a subtree is planned again for each way of looking up the outer one. */
     private static final int MAX_DEPTH = 2;
 
-    private final KnownValues known;
+    private final Estimator estimator;
     private final SessionOptions options;
     private final int depth;
     private final int slots;
@@ -42,8 +40,8 @@ public final class LookedUpSubtrees {
     /** A subtree by the values of some of its columns. */
     private record Wanted(RelNode node, List<Integer> columns) {}
 
-    private LookedUpSubtrees(KnownValues known, SessionOptions options, int depth, int slots) {
-        this.known = known;
+    private LookedUpSubtrees(Estimator estimator, SessionOptions options, int depth, int slots) {
+        this.estimator = estimator;
         this.options = options;
         this.depth = depth;
         this.slots = slots;
@@ -54,8 +52,8 @@ public final class LookedUpSubtrees {
      *
      * @param slots below zero that are taken already
      */
-    public static LookedUpSubtrees outermost(KnownValues known, SessionOptions options, int slots) {
-        return new LookedUpSubtrees(known, options, 0, slots);
+    public static LookedUpSubtrees outermost(Estimator estimator, SessionOptions options, int slots) {
+        return new LookedUpSubtrees(estimator, options, 0, slots);
     }
 
     /** The argument slot that stands for the values of a lookup, counted from 0. */
@@ -65,7 +63,7 @@ public final class LookedUpSubtrees {
 
     /**
      * The rows in which these columns have the values that are looked up, or nothing if tables would have to be scanned
-     * for them. What is expected of them is for as many values as a list is expected to have.
+     * for them. What is expected of them is for one outer row.
      */
     Optional<ConvertedRelation.Rows> rows(RelNode node, List<Integer> columns) {
         Wanted wanted = new Wanted(node, columns);
@@ -79,8 +77,8 @@ public final class LookedUpSubtrees {
 
     private Optional<ConvertedRelation.Rows> planned(RelNode node, List<Integer> columns) {
         RelNode tree = Rewrites.pushedDown(LogicalFilter.create(node, condition(node, columns)));
-        LookedUpSubtrees inside = new LookedUpSubtrees(known, options, depth + 1, slots + columns.size());
-        ConvertedRelation.Rows rows = new RelationConversion(new LeafAccess(known, options, false), inside)
+        LookedUpSubtrees inside = new LookedUpSubtrees(estimator, options, depth + 1, slots + columns.size());
+        ConvertedRelation.Rows rows = new RelationConversion(LeafAccess.ofLookups(estimator, options), inside)
                 .rows(tree)
                 .tuples();
         return isKeyed(rows.node()) ? Optional.of(rows) : Optional.empty();
@@ -110,30 +108,12 @@ public final class LookedUpSubtrees {
             if (access.hints().only() != null) {
                 return false;
             }
-            looksUp |= looksUp(access.path());
+            looksUp |= access.estimate().cardinality().narrowing().stream().anyMatch(this::isLookedUp);
         }
         return looksUp;
     }
 
-    private boolean looksUp(AccessPath path) {
-        if (path instanceof AccessPath.BatchKeyLookup lookup) {
-            return lookup.groups().stream()
-                    .allMatch(group -> group.partitions().stream().allMatch(this::isLookedUp));
-        } else if (path instanceof AccessPath.UniqueLookup lookup) {
-            return lookup.values().stream().flatMap(List::stream).anyMatch(this::isLookedUp);
-        } else if (path instanceof AccessPath.KeyQuery query) {
-            return isLookedUp(query.range().partition());
-        } else if (path instanceof AccessPath.IndexQuery query) {
-            return query.range().values().stream().anyMatch(this::isLookedUp);
-        } else if (path instanceof AccessPath.KeyRange range) {
-            return range.range().equal().stream().flatMap(List::stream).anyMatch(this::isLookedUp);
-        }
-        return path instanceof AccessPath.FanOut fanOut
-                && fanOut.branches().stream().allMatch(this::looksUp);
-    }
-
-    private boolean isLookedUp(Scalar value) {
-        Scalar.Argument argument = Spread.lookedUp(value);
-        return argument != null && argument.slot() <= slot(0);
+    private boolean isLookedUp(Scalar conjunct) {
+        return conjunct.has(part -> part instanceof Scalar.Argument argument && argument.slot() <= slot(0));
     }
 }

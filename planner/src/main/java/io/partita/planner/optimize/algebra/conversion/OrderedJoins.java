@@ -6,17 +6,23 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.JoinKind;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.model.plan.WindowCall;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import io.partita.planner.optimize.algebra.node.RexTranslation;
+import io.partita.planner.optimize.algebra.node.WindowRel;
+import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -25,8 +31,8 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans joins so that they need no sort: the table that the order begins with is read in that order, and the others are
- * looked up for its rows. A limit then ends all reading. One object plans one sort.
+ * Plans joins, groups and windows so that they need no sort: the table that the order begins with is read in that order, the others are
+ * looked up for its rows, and groups and windows take them run by run. A limit then ends all reading. One object plans one sort.
  */
 final class OrderedJoins {
     /** A condition on another table keeps one of so many rows; assumed. */
@@ -40,7 +46,16 @@ final class OrderedJoins {
     private final JoinConversion joins;
     private final @Nullable Long limit;
     private boolean isFiltered;
-    private LeafAccess.@Nullable Ordered first;
+
+    /** Whether a wanted row is made of a run of rows. */
+    private boolean isGrouped;
+
+    private boolean hasRuns;
+
+    /** By how many of the terms the rows that were planned last are sorted. */
+    private int presorted;
+
+    private ConvertedRelation.@Nullable Rows first;
 
     /** @param limit how many rows are read, or null for all */
     OrderedJoins(RelationConversion conversion, LeafAccess leaves, JoinConversion joins, @Nullable Long limit) {
@@ -57,8 +72,8 @@ final class OrderedJoins {
      */
     LeafAccess.Ordered choose(RelNode node, List<SortTerm> terms, ConvertedRelation.Rows unsorted) {
         ConvertedRelation.Rows rows = ordered(node, terms);
-        return rows != null && first != null && isBetter(rows, first.rows(), unsorted)
-                ? new LeafAccess.Ordered(rows, first.presorted())
+        return rows != null && first != null && isBetter(rows, first, unsorted)
+                ? new LeafAccess.Ordered(rows, presorted)
                 : new LeafAccess.Ordered(unsorted, 0);
     }
 
@@ -68,7 +83,7 @@ final class OrderedJoins {
         // Without a LIMIT the order pays only if the caller stops early, so it only replaces a plan that would be
         // refused.
         return (limit != null || LeafAccess.isRefused(unsorted))
-                && rows.units() <= unsorted.units()
+                && (hasRuns ? limit != null && 2 * rows.units() < unsorted.units() : rows.units() <= unsorted.units())
                 && (!isFiltered || tablesWithoutEquality(unsorted).containsAll(tablesWithoutEquality(firstTable)));
     }
 
@@ -82,7 +97,11 @@ final class OrderedJoins {
     }
 
     private ConvertedRelation.@Nullable Rows ordered(RelNode node, List<SortTerm> terms) {
-        if (terms.isEmpty()) {
+        if (node instanceof Aggregate aggregate) {
+            return groups(aggregate, terms);
+        } else if (node instanceof WindowRel window) {
+            return window(window, terms);
+        } else if (terms.isEmpty() && (isTable(node) || node instanceof Join)) {
             return null;
         } else if (isTable(node) && conversion.visit(node) instanceof ConvertedRelation.Leaf leaf) {
             return table(leaf, over(terms, leaf.fields()));
@@ -109,9 +128,73 @@ final class OrderedJoins {
     }
 
     private ConvertedRelation.@Nullable Rows table(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
-        Long read = limit == null ? null : Math.min(limit, Integer.MAX_VALUE) * (isFiltered ? FILTER : 1);
-        first = leaves.orderedByValue(leaf, List.of(), terms, read);
-        return first.presorted() == 0 ? null : first.rows();
+        double perRow = (isFiltered ? FILTER : 1) * (isGrouped ? leaves.rowsOfRun(leaf, terms) : 1);
+        LeafAccess.Ordered ordered =
+                leaves.orderedByValue(leaf, List.of(), terms, limit == null ? null : (long) Math.ceil(limit * perRow));
+        first = ordered.rows();
+        presorted = ordered.presorted();
+        return presorted == 0 ? null : first;
+    }
+
+    private ConvertedRelation.@Nullable Rows groups(Aggregate aggregate, List<SortTerm> terms) {
+        List<Scalar> keys = aggregate.getGroupSet().asList().stream()
+                .<Scalar>map(Scalar.Column::new)
+                .toList();
+        List<SortTerm> order = terms.isEmpty()
+                ? keys.stream().map(key -> new SortTerm(key, true, false)).toList()
+                : over(
+                        terms.stream()
+                                .takeWhile(term -> readsOnly(term.value(), 0, keys.size()))
+                                .toList(),
+                        keys);
+        isGrouped = true;
+        ConvertedRelation.Rows input = keys.isEmpty() || aggregate.getGroupType() != Aggregate.Group.SIMPLE
+                ? null
+                : inRuns(aggregate.getInput(), order);
+        presorted = Math.min(terms.size(), order.size());
+        return input == null ? null : new GroupConversion(leaves).convert(aggregate, input, order);
+    }
+
+    private ConvertedRelation.@Nullable Rows window(WindowRel window, List<SortTerm> terms) {
+        List<Scalar> columns = ConvertedRelation.columns(width(window.getInput()));
+        List<SortTerm> order = new ArrayList<>();
+        for (Scalar key : RexTranslation.toScalars(window.partition(), columns)) {
+            order.add(terms.stream()
+                    .filter(term -> term.value().equals(key))
+                    .findFirst()
+                    .orElse(new SortTerm(key, true, false)));
+        }
+        order.addAll(WindowConversion.order(window, columns));
+        int kept = !terms.isEmpty()
+                        && terms.get(0).ascending()
+                        && WindowConversion.rises(window, terms.get(0).value())
+                ? 1
+                : (int) IntStream.range(0, Math.min(terms.size(), order.size()))
+                        .takeWhile(i -> terms.get(i).equals(order.get(i)))
+                        .count();
+        ConvertedRelation.Rows input = kept == 0 && !terms.isEmpty() ? null : inRuns(window.getInput(), order);
+        presorted = kept;
+        ConvertedRelation.Rows rows = input == null ? null : WindowConversion.convert(window, input, true);
+        boolean endsEarly = rows != null
+                && (!window.partition().isEmpty()
+                        || ((RowNode.Window) rows.node()).calls().stream().allMatch(WindowCall::looksOnlyBack));
+        return endsEarly ? rows : null;
+    }
+
+    /** The rows of a node in the whole of an order, if a key gives its beginning. */
+    private ConvertedRelation.@Nullable Rows inRuns(RelNode node, List<SortTerm> order) {
+        hasRuns = true;
+        ConvertedRelation.Rows rows =
+                order.isEmpty() || limit == null || leaves.estimator().isPlain() ? null : ordered(node, order);
+        if (rows == null) {
+            return null;
+        }
+        leaves.estimator().noteChoice();
+        return new ConvertedRelation.Rows(
+                new RowBounds(null, null).sortAndCut(rows.node(), over(order, rows.fields()), presorted),
+                rows.fields(),
+                rows.rows(),
+                rows.units());
     }
 
     private ConvertedRelation.@Nullable Rows inner(Join join, List<SortTerm> terms) {

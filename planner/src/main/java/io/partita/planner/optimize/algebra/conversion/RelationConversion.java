@@ -4,12 +4,12 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.plan.JoinKind;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SetKind;
 import io.partita.planner.model.plan.RowNode.SortTerm;
-import io.partita.planner.model.plan.WindowCall;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.optimize.algebra.node.ComputedRel;
 import io.partita.planner.optimize.algebra.node.ConstantsRel;
@@ -86,7 +86,7 @@ public final class RelationConversion {
 
     private ConvertedRelation visit(RelNode node, @Nullable Long taken) {
         if (node instanceof ItemsRel items) {
-            return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()), List.of());
+            return new ConvertedRelation.Leaf(items, List.of(new Scalar.WholeItem()));
         } else if (node instanceof Project project) {
             ConvertedRelation input = visit(project.getInput(), taken);
             if (input.fields().stream().anyMatch(Scalar::isLarge)) {
@@ -98,7 +98,7 @@ public final class RelationConversion {
         } else if (node instanceof Join join) {
             return join(join);
         } else if (node instanceof Aggregate aggregate) {
-            return groups.convert(aggregate, visit(aggregate.getInput()));
+            return groups.convert(aggregate, visit(aggregate.getInput()), List.of());
         } else if (node instanceof Sort sort) {
             return sort(sort, taken);
         } else if (node instanceof SetOp operation) {
@@ -109,7 +109,7 @@ public final class RelationConversion {
 
     private ConvertedRelation special(RelNode node) {
         if (node instanceof WindowRel window) {
-            return window(window);
+            return WindowConversion.convert(window, rows(window.getInput()), false);
         } else if (node instanceof UnnestRel unnest) {
             ConvertedRelation.Rows input = leaves.rows(visit(unnest.getInput())).tuples();
             Scalar collection = RexTranslation.toScalar(unnest.collection(), input.fields());
@@ -157,7 +157,25 @@ public final class RelationConversion {
         if (part instanceof ConvertedRelation.Leaf leaf) {
             return leaf.where(RexTranslation.toScalar(filter.getCondition(), leaf.fields()));
         }
-        return qualified(leaves.rows(part), filter);
+        ConvertedRelation.Rows rows = leaves.rows(part);
+        return qualified(filter.getInput() instanceof WindowRel window ? upToRank(window, filter, rows) : rows, filter);
+    }
+
+    /** A bound on the numbers of rows ends their read as a limit does. */
+    private ConvertedRelation.Rows upToRank(WindowRel window, Filter filter, ConvertedRelation.Rows all) {
+        Scalar end = WindowConversion.end(window, RexTranslation.toScalar(filter.getCondition(), all.fields()))
+                .orElse(null);
+        if (end == null) {
+            return all;
+        }
+        Long limit = new RowBounds(null, end).read();
+        ConvertedRelation.Rows first = new OrderedJoins(this, leaves, joins, limit)
+                .choose(window, List.of(), all)
+                .rows();
+        return first.node() instanceof RowNode.Window numbered && numbered.isPresorted()
+                ? new ConvertedRelation.Rows(
+                        new RowNode.Qualify(numbered, end, true), first.fields(), first.rows(), first.units())
+                : all;
     }
 
     static ConvertedRelation.Rows qualified(ConvertedRelation.Rows input, Filter filter) {
@@ -197,7 +215,7 @@ public final class RelationConversion {
             gather(join, inputs, conjuncts, 0);
             List<ConvertedRelation> parts = new ArrayList<>();
             inputs.forEach(input -> parts.add(side(input)));
-            return new JoinOrder(parts, conjuncts, joins, leaves).best();
+            return new JoinOrder(ImpliedValues.among(parts, conjuncts, leaves), conjuncts, joins, leaves).best();
         }
         JoinKind kind = JoinKind.valueOf(join.getJoinType().name());
         return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join));
@@ -269,7 +287,7 @@ public final class RelationConversion {
             fields = RexTranslation.toScalars(project.getProjects(), fields);
         }
         List<SortTerm> terms = SortTranslation.terms(sort, fields);
-        if (!terms.stream().allMatch(term -> term.value() instanceof Scalar.Column)) {
+        if (terms.stream().anyMatch(term -> term.value().isVolatile() || SubqueryFunction.isIn(term.value()))) {
             return null;
         }
         RowBounds bounds = RowCounts.of(sort);
@@ -280,7 +298,7 @@ public final class RelationConversion {
                 node, fields, read == null ? rows.rows() : Math.min(rows.rows(), read), rows.units());
     }
 
-    // ---- set operations, windows ----
+    // ---- set operations ----
 
     private ConvertedRelation.Rows combined(SetOp operation) {
         if (operation instanceof Union union) {
@@ -299,38 +317,5 @@ public final class RelationConversion {
         int width = operation.getRowType().getFieldCount();
         return new ConvertedRelation.Rows(
                 new RowNode.SetOperation(kind, operation.all, inputs), ConvertedRelation.columns(width), rows, units);
-    }
-
-    private ConvertedRelation.Rows window(WindowRel window) {
-        ConvertedRelation.Rows input = leaves.rows(visit(window.getInput())).tuples();
-        List<SortTerm> order = window.order().stream()
-                .map(term -> new SortTerm(
-                        RexTranslation.toScalar(term.value(), input.fields()), term.ascending(), term.nullsFirst()))
-                .toList();
-        List<WindowCall> calls = new ArrayList<>();
-        for (WindowRel.Call call : window.calls()) {
-            calls.add(new WindowCall(
-                    call.function(),
-                    RexTranslation.toScalars(call.operands(), input.fields()),
-                    call.distinct(),
-                    filter(call.filter(), input.fields()),
-                    call.ignoreNulls(),
-                    call.frame()));
-        }
-        int width = input.fields().size();
-        return new ConvertedRelation.Rows(
-                new RowNode.Window(
-                        input.node(),
-                        width,
-                        RexTranslation.toScalars(window.partition(), input.fields()),
-                        order,
-                        calls),
-                ConvertedRelation.columns(width + calls.size()),
-                input.rows(),
-                input.units());
-    }
-
-    private static @Nullable Scalar filter(@Nullable RexNode filter, List<Scalar> fields) {
-        return filter == null ? null : RexTranslation.toScalar(filter, fields);
     }
 }

@@ -162,7 +162,7 @@ final class UnionConversion {
         int presorted = 0;
         LiteralRange range = null;
         if (part instanceof ConvertedRelation.Leaf leaf) {
-            LeafAccess.Ordered ordered = leaves.ordered(leaf, terms, wanted.read());
+            LeafAccess.Ordered ordered = leaves.orderedByValue(leaf, List.of(), terms, wanted.read());
             rows = ordered.rows();
             presorted = ordered.presorted();
             range = range(terms.get(0), leaf);

@@ -114,6 +114,7 @@ class RelationalPlansTest {
                 3,
                 List.of(key(0, 0), key(1, 1)),
                 Scalars.call(ScalarFunctions.GREATER, column(4), Scalars.constant(5)),
+                false,
                 false);
         assertThat(steps(join, 5))
                 .containsExactly(
@@ -138,7 +139,8 @@ class RelationalPlansTest {
                 List.of(ascending(1)),
                 List.of(
                         new WindowCall(AggregateFunction.SUM, List.of(column(1)), false, null, false, frame),
-                        new WindowCall(RankingFunction.LAG, List.of(column(1)), false, null, true, Frame.DEFAULT)));
+                        new WindowCall(RankingFunction.LAG, List.of(column(1)), false, null, true, Frame.DEFAULT)),
+                false);
         RowNode union = new RowNode.SetOperation(
                 SetKind.UNION,
                 true,

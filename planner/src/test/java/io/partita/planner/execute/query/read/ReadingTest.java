@@ -251,7 +251,7 @@ class ReadingTest {
         read(Plans.access(path, odd, null), Demand.ALL.atMost(1), Execution.of(SessionOptions.DEFAULT));
         assertThat(bench.store().requests(QueryRequest.class))
                 .extracting(request -> request.options().limit())
-                .containsExactly(4, 0);
+                .containsExactly(4, 32);
     }
 
     @Test

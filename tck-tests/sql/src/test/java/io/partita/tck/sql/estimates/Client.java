@@ -62,6 +62,12 @@ final class Client implements AutoCloseable {
                 .toList();
     }
 
+    /** The items that a statement reads. */
+    long items(String text) throws SQLException {
+        run(text);
+        return consumed().itemsRead();
+    }
+
     ConsumedUnits consumed() throws SQLException {
         return statement.unwrap(PartitaStatement.class).consumed();
     }

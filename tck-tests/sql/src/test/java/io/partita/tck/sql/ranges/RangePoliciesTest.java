@@ -51,6 +51,7 @@ class RangePoliciesTest {
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/staff/index/by_pay"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/crowd/index/by_pay"},
               {"Effect": "Allow", "Action": ["dynamodb:Query", "dynamodb:Scan"], "Resource": "arn:aws:dynamodb:*:*:table/pairs*"},
+              {"Effect": "Allow", "Action": "dynamodb:Query", "Resource": "arn:aws:dynamodb:*:*:table/own_*r"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/pairs/index/by_both"},
               {"Effect": "Deny", "Action": "dynamodb:Scan", "Resource": "arn:aws:dynamodb:*:*:table/partly",
                "Condition": {"StringEquals": {"dynamodb:Select": "ALL_ATTRIBUTES"}}},
@@ -149,6 +150,40 @@ class RangePoliciesTest {
         assertThat(answer(READER, execution, "SELECT MAX(id) FROM " + table)).isEqualTo("3");
         assertThat(answer(READER, execution, "EXPLAIN SELECT MAX(id) FROM " + table))
                 .contains("IndexRange");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"driver", "server"})
+    void aBetterPlanNeedsNoFurtherPermission(String execution) {
+        String table = "own_" + execution;
+        assertThat(
+                        answer(
+                                ADMIN,
+                                execution,
+                                "CREATE TABLE " + table
+                                        + " (a INT, b INT, c INT, pay INT NOT NULL, age INT, PRIMARY KEY (a, b, c), INDEX by_pay (a, pay), INDEX by_age (age))"))
+                .isEmpty();
+        assertThat(answer(
+                        ADMIN,
+                        execution,
+                        "INSERT INTO " + table + " SELECT 1, g, g, g, g FROM GENERATE_SERIES(1, 200) g"))
+                .isEmpty();
+        for (int turn = 0; turn < 2; turn++) {
+            assertThat(answer(READER, execution, "SELECT b FROM " + table + " WHERE a = 1 AND pay = 7"))
+                    .isEqualTo("7");
+            assertThat(answer(READER, execution, "SELECT b FROM " + table + " WHERE a = 1 AND age = 99"))
+                    .isEqualTo("99");
+            assertThat(answer(
+                            READER,
+                            execution,
+                            "SELECT y.pay FROM " + table + " x JOIN " + table
+                                    + " y ON (y.a, y.b, y.c) = (x.a, x.b, x.c) WHERE x.a = 1 AND x.b = 5"))
+                    .isEqualTo("5");
+        }
+        assertThat(answer(READER, execution, "SHOW STATISTICS " + table)).isEqualTo("28000");
+        assertThat(answer(READER, execution, "SHOW STATISTICS")).isEmpty();
+        assertThat(answer(READER, execution, "ANALYZE " + table)).isEmpty();
+        assertThat(answer(ADMIN, execution, "SHOW STATISTICS " + table)).startsWith(table);
     }
 
     @Test

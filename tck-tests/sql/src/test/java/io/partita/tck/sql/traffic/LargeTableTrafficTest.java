@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -66,8 +67,31 @@ class LargeTableTrafficTest {
                 found.add(measured(statement, known));
             }
         }
+        compare(TrafficFile.ON_A_LARGE_TABLE, found, expected);
+    }
+
+    @Test
+    void keysOfSeveralColumnsAndCommonValuesNeedNoAnalyze() throws IOException, SQLException {
+        List<Cost> expected =
+                TrafficFile.WITH_TENANTS.lines().stream().map(Cost::parse).toList();
+        List<Cost> found = new ArrayList<>();
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?dialect=postgresql&timeZone=UTC");
+                Statement statement = connection.createStatement()) {
+            for (String line : Files.readAllLines(Path.of("src/test/resources/helpdesk.sql"))) {
+                statement.execute(line);
+            }
+            connection.setAutoCommit(false);
+            for (Cost known : expected) {
+                found.add(measured(statement, known));
+                connection.rollback();
+            }
+        }
+        compare(TrafficFile.WITH_TENANTS, found, expected);
+    }
+
+    private static void compare(TrafficFile part, List<Cost> found, List<Cost> expected) throws IOException {
         if (TrafficFile.isRecording()) {
-            TrafficFile.ON_A_LARGE_TABLE.record(found.stream().map(Cost::line).toList());
+            part.record(found.stream().map(Cost::line).toList());
             return;
         }
         assertThat(found)
@@ -77,9 +101,9 @@ class LargeTableTrafficTest {
     }
 
     private static Cost measured(Statement statement, Cost known) throws SQLException {
-        long rows = 0;
-        try (ResultSet result = statement.executeQuery(known.statement())) {
-            while (result.next()) {
+        long rows = statement.execute(known.statement()) ? 0 : statement.getUpdateCount();
+        try (ResultSet result = statement.getResultSet()) {
+            while (result != null && result.next()) {
                 rows++;
             }
         }

@@ -8,7 +8,8 @@ import java.util.List;
 /** The parts of {@code traffic.txt}. Each has a heading and a line for each statement, and an empty line separates them. */
 enum TrafficFile {
     THROUGH_A_SERVER(0),
-    ON_A_LARGE_TABLE(1);
+    ON_A_LARGE_TABLE(1),
+    WITH_TENANTS(2);
 
     private static final Path FILE = Path.of("src/test/resources/traffic.txt");
 

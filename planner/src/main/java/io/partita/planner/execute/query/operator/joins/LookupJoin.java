@@ -119,7 +119,10 @@ public final class LookupJoin implements Cursor<Row> {
         batchBytes = 0;
         long mostBytes = context.execution().options().maxIntermediateBytes() / SHARE;
         TupleKey key = new TupleKey(join.lookups().size());
-        while (!leftEnded && keys.size() < wantedKeys && batch.size() < wantedRows && batchBytes <= mostBytes) {
+        while (!leftEnded
+                && keys.size() < (join.hasBounds() ? 1 : wantedKeys)
+                && batch.size() < wantedRows
+                && batchBytes <= mostBytes) {
             take(left.next(), key);
         }
         wantedKeys = Math.min(MOST_KEYS, 2 * wantedKeys);

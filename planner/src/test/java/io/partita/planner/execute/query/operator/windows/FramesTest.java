@@ -61,7 +61,8 @@ class FramesTest {
                             call(AggregateFunction.SUM, frame, column(1)),
                             call(AggregateFunction.MIN, frame, column(1)),
                             call(AggregateFunction.MAX, frame, column(1)),
-                            call(AggregateFunction.ARRAY_AGG, frame, column(2))));
+                            call(AggregateFunction.ARRAY_AGG, frame, column(2))),
+                    false);
             List<List<@Nullable AttributeValue>> expected = definition(input, order, frame);
             assertThat(bench.rows(plan(window, 8)))
                     .as("seed %d: %s, %s, %s", seed, input, order, frame)

@@ -71,7 +71,7 @@ class WindowedTuplesTest {
 
     /** The results of calls over rows, ordered by the first column. */
     private List<List<@Nullable AttributeValue>> over(RowNode input, SortTerm order, WindowCall... calls) {
-        RowNode window = new RowNode.Window(input, 2, List.of(), List.of(order), Arrays.asList(calls));
+        RowNode window = new RowNode.Window(input, 2, List.of(), List.of(order), Arrays.asList(calls), false);
         return bench.rows(plan(window, 2 + calls.length)).stream()
                 .map(row -> row.subList(2, row.size()))
                 .toList();
@@ -146,7 +146,8 @@ class WindowedTuplesTest {
                 2,
                 List.of(column(0)),
                 List.of(ascending(1)),
-                List.of(call(AggregateFunction.SUM, Frame.DEFAULT, column(1))));
+                List.of(call(AggregateFunction.SUM, Frame.DEFAULT, column(1))),
+                false);
         assertThat(bench.rows(plan(window, 3)))
                 .containsExactly(
                         values(row("x", 1, 1)),
@@ -196,7 +197,8 @@ class WindowedTuplesTest {
                 2,
                 List.of(),
                 List.of(ascending(0)),
-                List.of(call(AggregateFunction.ARRAY_AGG, Frame.DEFAULT, column(0))));
+                List.of(call(AggregateFunction.ARRAY_AGG, Frame.DEFAULT, column(0))),
+                false);
         for (long most : new long[] {20_000, 150_000}) {
             Execution execution = Relations.holding(most);
             assertThatThrownBy(() -> bench.rows(plan(window, 3), execution))
@@ -217,7 +219,8 @@ class WindowedTuplesTest {
                 2,
                 List.of(),
                 List.of(ascending(0)),
-                List.of(call(AggregateFunction.SUM, Frame.DEFAULT, column(1))));
+                List.of(call(AggregateFunction.SUM, Frame.DEFAULT, column(1))),
+                false);
         Execution execution = Relations.holding(1 << 24);
         try (RowCursor cursor = bench.open(plan(window, 3), execution)) {
             execution.cancel();

@@ -14,13 +14,18 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.ValueOrder;
+import io.partita.planner.model.path.AccessChoice;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.path.AccessTarget;
-import io.partita.planner.model.path.RangeOrder;
+import io.partita.planner.model.path.Estimate;
+import io.partita.planner.model.path.KeyColumn;
 import io.partita.planner.model.plan.AccessHints;
+import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.model.session.SessionOptions;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -28,24 +33,29 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a range that gives the order, and beside it the rival that serves the conditions. For {@code WHERE day > ? ORDER BY id LIMIT 20}, the
- * first is short if most rows qualify, and the second if few do.
+ * Reads a query or range, and beside it the rivals that follow its other conditions. For {@code WHERE day > ? ORDER BY id LIMIT 20}, the
+ * range of {@code id} is short if most rows qualify, and that of {@code day} if few do.
  *
- * <p>For each item of the range that does not qualify, the rival advances by one item. If it ends first, its items are sorted and take over.
- * So the two together read about twice as much as the shorter one.
+ * <p>For each item of the first path that does not qualify, the rivals advance by one item. If one of them ends first, its items are sorted and take over.
+ * So two paths together read about twice as much as the shorter one.
  */
-final class RacingRanges implements Cursor<Item> {
-    /** The rival begins after so many items have not qualified. */
-    private static final int HEAD_START = 64;
+final class RacingPaths implements Cursor<Item> {
+    /** The rivals begin after so many items have not qualified. They also wait for the end of the first page, which may have been read from a state of its own. */
+    private static final int HEAD_START = 28;
 
-    /** The keys of the returned items stay in memory, so a longer result has no race. */
+    /** A fetched item costs the read units of many entries, so after its first page such a rival advances more slowly. */
+    private static final int STEPS_OF_FETCH = 8;
+
+    /** The keys of the returned items stay in memory, so a higher limit has no race. */
     private static final int MOST_ROWS = 10_000;
 
     /** The race ends when it holds this part of the statement's memory. */
     private static final int MEMORY_SHARE = 8;
 
     private final AccessRead read;
-    private final AccessPath.KeyRange path;
+    private final AccessPath path;
+    private final AccessTarget target;
+    private final List<RowNode.SortTerm> terms;
     private final Scalar condition;
     private final MemoryBound memory;
 
@@ -57,16 +67,24 @@ final class RacingRanges implements Cursor<Item> {
 
     private Cursor<Item> ordered;
 
-    /** Null before and after the race. */
-    private @Nullable Cursor<Item> rival;
+    /** Empty before and after the race. */
+    private final IdentityHashMap<AccessChoice, Cursor<Item>> rivals = new IdentityHashMap<>();
+
+    private final List<AccessChoice> denied = new ArrayList<>();
+    private long seen;
+    private long steps;
 
     private long misses;
     private boolean isDecided;
     private boolean hasRivalWon;
 
-    RacingRanges(AccessRead read, AccessPath.KeyRange path) {
+    RacingPaths(AccessRead read, AccessPath path) {
         this.read = read;
         this.path = path;
+        AccessPath.Target first = path.targets().get(0);
+        this.target = new AccessTarget(
+                first.table(), first.index() == null ? null : Branch.index(first.table(), first.index()), false);
+        this.terms = terms();
         this.condition = TimeValues.settled(path.rival().condition(), read.arguments());
         this.memory =
                 new MemoryBound(read.context().execution(), "to sort them", "choose one index with the hint INDEX");
@@ -74,29 +92,43 @@ final class RacingRanges implements Cursor<Item> {
         this.ordered = TableReader.open(
                 unfiltered(path.withRival(null), read.access().hints()),
                 read.context(),
-                read.demand().ofAboutAsManyItems());
+                read.demand().isAll()
+                        ? read.demand().pageByPage()
+                        : read.demand().ofAboutAsManyItems());
     }
 
-    static boolean applies(AccessPath.KeyRange path, Demand demand) {
-        return path.rival() != null && demand.expected() > 0 && demand.expected() <= MOST_ROWS;
+    /** A budget that suffices for a read by keys may not suffice for its race. */
+    static boolean applies(AccessRead read) {
+        AccessPath path = read.access().path();
+        return path.rival() != null
+                && read.demand().expected() <= MOST_ROWS
+                && (!read.store().hasBudget()
+                        || (path instanceof AccessPath.KeyRange && read.demand().expected() > 0));
     }
 
     @Override
     public @Nullable Item next() {
-        Item item = ordered.next();
-        while (item != null && !read.isTrue(condition, item)) {
-            if (!isDecided && ++misses >= HEAD_START) {
-                advanceRival();
+        while (true) {
+            while (!isDecided && seen >= PageSize.FIRST_ITEMS && misses >= HEAD_START && steps < misses) {
+                advanceRivals();
             }
-            item = ordered.next();
+            Item item = ordered.next();
+            seen++;
+            if (item == null || read.isTrue(condition, item)) {
+                remember(item);
+                return item;
+            }
+            misses++;
         }
+    }
+
+    private void remember(@Nullable Item item) {
         if (item != null && !isDecided) {
             last = item;
             PrimaryKey key = keyOf(item);
             returned.add(key);
             hold(HeapSize.references(2) + HeapSize.of(key.partition()) + HeapSize.of(key.sort()));
         }
-        return item;
     }
 
     @Override
@@ -104,28 +136,35 @@ final class RacingRanges implements Cursor<Item> {
         return hasRivalWon || ordered.isReady();
     }
 
-    /** A user who may not read the rival's key gets the answer of the range. */
-    private void advanceRival() {
-        try {
-            rival = rival == null ? openRival() : rival;
-            take(rival.next());
-        } catch (QueryException failure) {
-            if (!failure.isDenial()) {
-                throw failure;
+    /** A rival whose key the user may not read drops out. */
+    private void advanceRivals() {
+        steps++;
+        for (AccessChoice choice : path.rival().choices()) {
+            boolean pauses =
+                    choice.path().fetchesItems() && steps > PageSize.FIRST_ITEMS && steps % STEPS_OF_FETCH != 0;
+            if (isDecided || pauses || denied.contains(choice)) {
+                continue;
             }
-            giveUpRival();
+            try {
+                take(rivals.computeIfAbsent(choice, this::openRival).next());
+            } catch (QueryException failure) {
+                if (!failure.isDenial()) {
+                    throw failure;
+                }
+                denied.add(choice);
+            }
         }
     }
 
     /** The scan policy bounds the range, and the range bounds the rival. Counting both would refuse what one scan may read. */
-    private Cursor<Item> openRival() {
+    private Cursor<Item> openRival(AccessChoice choice) {
         AccessHints hints = read.access().hints().withScanPolicy(SessionOptions.ScanPolicy.ALLOW);
         return TableReader.openEach(
-                read.access().by(path.rival().choice()).parts().stream()
+                read.access().by(choice).parts().stream()
                         .map(part -> unfiltered(part.path(), hints))
                         .toList(),
                 read.context(),
-                read.demand().ofUnknownItems());
+                read.demand().pageByPage());
     }
 
     /** Without a filter, each step of the race reads one item. */
@@ -135,9 +174,9 @@ final class RacingRanges implements Cursor<Item> {
                 items,
                 null,
                 null,
-                path.rival().choice().projection(),
+                path.rival().choices().get(0).projection(),
                 access.consistent(),
-                access.estimate(),
+                Estimate.NOTHING,
                 List.of(),
                 List.of(),
                 hints);
@@ -156,7 +195,7 @@ final class RacingRanges implements Cursor<Item> {
 
     private void hold(long bytes) {
         if (memory.held() + bytes > read.context().options().maxIntermediateBytes() / MEMORY_SHARE) {
-            giveUpRival();
+            giveUpRivals();
         } else {
             memory.add(bytes);
         }
@@ -166,17 +205,18 @@ final class RacingRanges implements Cursor<Item> {
         found.removeIf(item -> returned.contains(keyOf(item)));
         // Without a snapshot, the rival may have found a row that was written after the range had passed its place.
         if (last != null && !found.isEmpty() && compareTerms(found.first(), last) < 0) {
-            giveUpRival();
+            giveUpRivals();
             return;
         }
         endRace();
         ordered.close();
         ordered = Cursor.of(List.copyOf(found));
         hasRivalWon = true;
+        read.context().scans().doubt(target.table());
     }
 
     private PrimaryKey keyOf(Item item) {
-        return KeyValues.of(path.key().target().tableKey(), item);
+        return KeyValues.of(target.tableKey(), item);
     }
 
     /** Ties come as in the range, so that the pages of an OFFSET fit together whichever side wins. */
@@ -186,19 +226,42 @@ final class RacingRanges implements Cursor<Item> {
             return byTerms;
         }
         int order = OrderedRange.compare(position(left), position(right));
-        return path.order().ascending() ? order : -order;
+        return isAscending() ? order : -order;
     }
 
     private int compareTerms(Item left, Item right) {
-        for (RangeOrder.Term term : path.order().terms()) {
-            Scalar value = path.key().columns().get(term.column()).part().value();
-            int order =
-                    ValueOrder.compare(known(value, left), known(value, right), term.ascending(), term.nullsFirst());
+        for (RowNode.SortTerm term : terms) {
+            int order = ValueOrder.compare(
+                    known(term.value(), left), known(term.value(), right), term.ascending(), term.nullsFirst());
             if (order != 0) {
                 return order;
             }
         }
         return 0;
+    }
+
+    private List<RowNode.SortTerm> terms() {
+        if (path instanceof AccessPath.KeyRange range) {
+            return range.order().terms().stream()
+                    .map(term -> new RowNode.SortTerm(
+                            range.key().columns().get(term.column()).part().value(),
+                            term.ascending(),
+                            term.nullsFirst()))
+                    .toList();
+        }
+        return target.key().sorts().stream()
+                .map(sort -> new RowNode.SortTerm(
+                        KeyColumn.plain(target.table(), sort, false).part().value(), isAscending(), false))
+                .toList();
+    }
+
+    private boolean isAscending() {
+        if (path instanceof AccessPath.KeyRange range) {
+            return range.order().ascending();
+        }
+        return path instanceof AccessPath.KeyQuery query
+                ? query.ascending()
+                : ((AccessPath.IndexQuery) path).ascending();
     }
 
     private @Nullable AttributeValue known(Scalar scalar, Item item) {
@@ -208,11 +271,11 @@ final class RacingRanges implements Cursor<Item> {
 
     /** Null if the key of the range has no entry for the item. */
     private @Nullable List<AttributeValue> position(Item item) {
-        AccessTarget target = path.key().target();
+
         return target.key().valuesOf(target.tableKey(), item);
     }
 
-    private void giveUpRival() {
+    private void giveUpRivals() {
         endRace();
         found.clear();
         memory.release();
@@ -221,15 +284,13 @@ final class RacingRanges implements Cursor<Item> {
     private void endRace() {
         isDecided = true;
         returned.clear();
-        if (rival != null) {
-            rival.close();
-            rival = null;
-        }
+        rivals.values().forEach(Cursor::close);
+        rivals.clear();
     }
 
     @Override
     public void close() {
-        giveUpRival();
+        giveUpRivals();
         ordered.close();
     }
 }

@@ -1,0 +1,124 @@
+package io.partita.planner.execute.inspect;
+
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.api.statistics.RowSampler;
+import io.partita.engine.api.statistics.TableStatistics;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.execute.query.read.MeteredStore;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.statistics.SampledRows;
+import io.partita.planner.model.statistics.StatisticsCache;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Executes ANALYZE. Scripts of other databases end with it, so a table that is missing or forbidden gives only a warning. */
+public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSource clock) {
+    /** The read units for one table of a store that keeps no statistics. */
+    private static final double BUDGET_UNITS = 500;
+
+    /** A request counts for this much even if an endpoint reports no units. */
+    private static final double LEAST_UNITS = 0.5;
+
+    private static final int SEGMENTS = 16;
+    private static final Duration PAUSE = Duration.ofMillis(250);
+
+    public void run(Plan.Analyzing plan) {
+        List<Identifier> names = plan.tables().isEmpty()
+                ? catalog.tableNames().stream()
+                        .filter(name -> !SystemTable.contains(name))
+                        .map(name -> new Identifier(name, true, Position.NONE))
+                        .toList()
+                : plan.tables();
+        for (Identifier name : names) {
+            try {
+                analyze(catalog.fresh(catalog.table(name)));
+            } catch (QueryException failure) {
+                context.execution().checkRunning();
+                if (failure.getCause() instanceof StoreException
+                        && !failure.isDenial()
+                        && failure.code() != QueryErrorCode.UNKNOWN_TABLE) {
+                    throw failure;
+                }
+                context.execution()
+                        .warn(new Execution.Warning(
+                                Execution.Warning.WITHOUT_EFFECT,
+                                "ANALYZE skips \"" + name.text() + "\": " + failure.getMessage()));
+            }
+        }
+    }
+
+    private void analyze(SqlTable table) {
+        try {
+            context.execution().apply(() -> renewed(table.name()));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw QueryException.of(failure);
+            }
+            catalog.statistics().keepOwn(table.name(), sample(table));
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw QueryException.of(
+                    QueryErrorCode.CANCELLED, "ANALYZE was interrupted; the engine goes on with it", interrupted);
+        }
+    }
+
+    /** The engine samples a large table in the background. */
+    private SampledRows renewed(String table) throws InterruptedException {
+        StatisticsCache statistics = catalog.statistics();
+        SampledRows former = statistics.fetch(table, false);
+        SampledRows latest = statistics.fetch(table, true);
+        while (latest == null || latest.equals(former)) {
+            context.workers().pause().pause(PAUSE);
+            context.execution().checkRunning();
+            latest = statistics.fetch(table, false);
+        }
+        return latest;
+    }
+
+    /** Reads the segments of a scan in turns, until they end or the budget is spent. */
+    private TableStatistics sample(SqlTable table) {
+        Execution execution = context.execution();
+        double allowed = execution.options().maxReadUnits();
+        double budget = allowed > 0
+                ? Math.min(BUDGET_UNITS, allowed - execution.tally().consumed().readUnits())
+                : BUDGET_UNITS;
+        RowSampler sampler = new RowSampler(table.definition());
+        Deque<ScanRequest> open = IntStream.range(0, SEGMENTS)
+                .mapToObj(segment -> new ScanRequest(table.name(), null, segment, SEGMENTS, ReadOptions.DEFAULT))
+                .collect(Collectors.toCollection(ArrayDeque::new));
+        MeteredStore store = new MeteredStore(context.store(), execution, 0);
+        for (double spent = 0; !open.isEmpty() && spent < budget; ) {
+            ScanRequest request = open.poll();
+            double items = (double) sampler.seen() / Math.max(1, spent) * Math.min(budget / SEGMENTS, budget - spent);
+            Page page = store.scan(request.withOptions(request.options().withLimit((int) Math.max(1, items))));
+            page.items().forEach(sampler::add);
+            spent += Math.max(LEAST_UNITS, page.consumed().readUnits());
+            if (page.lastKey() != null) {
+                open.add(request.withOptions(request.options().startingAfter(page.lastKey())));
+            }
+        }
+        return sampler.statistics(
+                open.isEmpty()
+                        ? sampler.seen()
+                        : Math.max(
+                                2 * sampler.seen(), table.description().size().items()),
+                clock.millis());
+    }
+}

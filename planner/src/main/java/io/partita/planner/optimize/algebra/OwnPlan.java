@@ -1,0 +1,71 @@
+package io.partita.planner.optimize.algebra;
+
+import io.partita.planner.model.expression.LookedUp;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.path.CostModel;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowTree;
+import io.partita.planner.model.plan.TableAccess;
+import io.partita.planner.optimize.estimate.Estimator;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The subqueries that can become joins, but may read much less with a plan of their own. */
+enum OwnPlan {
+    /** A value in a condition that reads nothing of the query around it. A key can then follow it like a parameter. */
+    OF_BOUNDS,
+    /** A subquery that reads the rows around it. A join may read those twice, and all partners although the subquery takes only the first. */
+    OF_CORRELATED;
+
+    /** Whether the statement is worth another planning. */
+    boolean mayImprove(Estimator estimator) {
+        return !estimator.isPlain() && (this == OF_BOUNDS || estimator.hasSamples());
+    }
+
+    /** Whether the plan in which these subqueries are executed is better than one of so many units. */
+    boolean improves(RowNode plan, double units, double unitsOfJoins) {
+        if (this == OF_BOUNDS) {
+            return RowTree.accesses(plan).stream().anyMatch(access -> follows(access, LookedUp::hasSubquery));
+        }
+        return 2 * units < unitsOfJoins
+                && plan instanceof RowNode.WithSubqueries with
+                && with.subqueries().stream()
+                        .filter(each -> !each.outer().isEmpty())
+                        .flatMap(each -> RowTree.accesses(each.query()).stream())
+                        .allMatch(access -> follows(access, LookedUp::isIn));
+    }
+
+    /** How often the correlated subqueries of a query with so many rows are expected to run. */
+    static double runs(RowNode query, double rows) {
+        if (!hasSubqueryBelow(query)) {
+            return rows;
+        }
+        return RowTree.accesses(query).stream()
+                .map(TableAccess::estimate)
+                .mapToDouble(read -> Math.min(read.cardinality().rows(), CostModel.FILTER * read.rows()))
+                .reduce(rows, Math::max);
+    }
+
+    private static boolean follows(TableAccess access, Predicate<Scalar> conjunct) {
+        return access.estimate().cardinality().narrowing().stream().anyMatch(conjunct);
+    }
+
+    /** Whether a subquery may run for other rows than those of the result. */
+    private static boolean hasSubqueryBelow(RowNode node) {
+        Stream<Scalar> own = Stream.empty();
+        if (node instanceof RowNode.Qualify qualify) {
+            own = Stream.of(qualify.predicate());
+        } else if (node instanceof RowNode.Compute compute) {
+            own = compute.outputs().stream();
+        } else if (node instanceof RowNode.Sort sort) {
+            own = sort.terms().stream().map(RowNode.SortTerm::value);
+        } else if (node instanceof RowNode.HashJoin join) {
+            own = Stream.ofNullable(join.condition());
+        } else if (node instanceof RowNode.LookupJoin join) {
+            own = Stream.ofNullable(join.condition());
+        }
+        return own.anyMatch(SubqueryFunction::isIn)
+                || RowTree.inputs(node).stream().anyMatch(OwnPlan::hasSubqueryBelow);
+    }
+}

@@ -1,0 +1,144 @@
+package io.partita.planner.optimize.algebra.conversion;
+
+import io.partita.planner.model.expression.LookedUp;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SubqueryFunction;
+import io.partita.planner.model.path.AccessChoice;
+import io.partita.planner.model.path.Cardinality;
+import io.partita.planner.model.path.Reach;
+import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.plan.RowTree;
+import io.partita.planner.model.predicate.PredicateSimplifier;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds how a join can look up the rows of a table: by every equality and bound that one of its keys follows. */
+record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
+    /** A lookup with bounds is a request of its own for each outer row. That pays for one row, or if it saves so many items. */
+    private static final int SAVED_ITEMS = 30;
+
+    /**
+     * A way of looking rows up.
+     *
+     * @param right yields the tuples that are found
+     * @param values over the columns of the side that is there already
+     * @param units for one row of that side
+     * @param partners that one row has
+     */
+    record Way(RowNode right, List<Scalar> values, double units, double partners, boolean hasBounds) {}
+
+    /** A path, and the comparisons of a table's items with outer columns that it follows. */
+    private record BoundPath(AccessChoice choice, List<Scalar.Call> followed) {}
+
+    /** Returns null if no key follows a condition of the join. */
+    @Nullable
+    Way find(ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        if (leaf.items().source().hints().access().only() != null) {
+            // Rows that a key finds belong to segment 0, so estimates would decide which segment has a row.
+            return null;
+        }
+        List<Scalar.Call> equalities = condition.equalities().stream()
+                .filter(each -> !each.nullsMatch())
+                .map(each -> new Scalar.Call(
+                        ScalarFunctions.EQUAL,
+                        List.of(leaf.fields().get(each.right()), new Scalar.Column(each.left()))))
+                .filter(each -> !SubqueryFunction.isIn(each) && !each.isVolatile())
+                .toList();
+        ConvertedRelation.Leaf own = leaf.withoutImplied(
+                equalities.stream().map(each -> each.operands().get(0)).toList());
+        BoundPath best = path(own, equalities);
+        best = best != null && best.choice().path().reach() == Reach.EQUALITY ? best : null;
+        List<Scalar.Call> bounds = leaves.estimator().isPlain() ? List.of() : bounds(outer, leaf, condition);
+        BoundPath bounded = bounds.isEmpty()
+                ? null
+                : path(own, Stream.concat(equalities.stream(), bounds.stream()).toList());
+        if (bounded != null
+                && (isOneRow(outer)
+                        || (leaves.estimator().hasSamples()
+                                && (best == null
+                                        || best.choice().estimate().items()
+                                                > bounded.choice().estimate().items() + SAVED_ITEMS)))) {
+            best = bounded;
+        }
+        if (best == null) {
+            return null;
+        }
+        ConvertedRelation.Rows rows = leaves.read(own, best.choice());
+        return new Way(
+                new RowNode.Compute(rows.node(), leaf.fields()),
+                best.followed().stream()
+                        .flatMap(each -> each.operands().stream().skip(1))
+                        .toList(),
+                rows.units(),
+                best.choice().estimate().rows(),
+                !equalities.containsAll(best.followed()));
+    }
+
+    private static boolean isOneRow(ConvertedRelation.Rows outer) {
+        return outer.rows() <= 1
+                && RowTree.accesses(outer.node()).stream()
+                        .map(access -> access.estimate().cardinality())
+                        .allMatch(read -> read.source() == Cardinality.Source.SCHEMA && read.ranges() <= 1);
+    }
+
+    /** The other comparisons whose one side reads only the table, and the other one only outer columns. */
+    private static List<Scalar.Call> bounds(
+            ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        if (condition.further() == null) {
+            return List.of();
+        }
+        Scalar predicate = condition
+                .further()
+                .apply(Stream.concat(ConvertedRelation.columns(outer.fields().size()).stream(), leaf.fields().stream())
+                        .toList());
+        return PredicateSimplifier.conjunctsOf(predicate).stream()
+                .filter(each -> each instanceof Scalar.Call
+                        && !each.isVolatile()
+                        && !LookedUp.mayFail(each)
+                        && !SubqueryFunction.isIn(each))
+                .map(each -> LookedUp.againstValues(
+                        (Scalar.Call) each,
+                        side -> !side.has(
+                                part -> part instanceof Scalar.Attribute || part instanceof Scalar.WholeItem)))
+                .filter(each -> each != null && !each.operands().get(0).has(Scalar.Column.class::isInstance))
+                .toList();
+    }
+
+    /** A value that the key does not follow would only make a batch read one range several times, so the path is chosen again without it. */
+    private @Nullable BoundPath path(ConvertedRelation.Leaf leaf, List<Scalar.Call> comparisons) {
+        if (comparisons.isEmpty()) {
+            return null;
+        }
+        List<Scalar> conjuncts = new ArrayList<>();
+        List<Integer> slots = new ArrayList<>();
+        int values = 0;
+        for (Scalar.Call comparison : comparisons) {
+            slots.add(subtrees.slot(values));
+            conjuncts.add(conjunct(comparison, values));
+            values += comparison.operands().size() - 1;
+        }
+        AccessChoice choice = leaves.choose(leaf, conjuncts);
+        Set<Scalar> narrowing = choice.estimate().cardinality().narrowing();
+        List<Scalar.Call> followed = IntStream.range(0, comparisons.size())
+                .filter(i -> narrowing.stream().anyMatch(each -> LookedUp.hasSlot(each, slots.get(i))))
+                .mapToObj(comparisons::get)
+                .toList();
+        return followed.size() == comparisons.size() ? new BoundPath(choice, followed) : path(leaf, followed);
+    }
+
+    private Scalar conjunct(Scalar.Call comparison, int firstValue) {
+        Scalar subject = comparison.operands().get(0);
+        if (comparison.function() == ScalarFunctions.EQUAL) {
+            return ScalarFunctions.IN.of(subject, new Scalar.Argument(subtrees.slot(firstValue), true));
+        }
+        Stream<Scalar> values = IntStream.range(0, comparison.operands().size() - 1)
+                .mapToObj(i -> LookedUp.of(subtrees.slot(firstValue + i)));
+        return new Scalar.Call(
+                comparison.function(), Stream.concat(Stream.of(subject), values).toList());
+    }
+}

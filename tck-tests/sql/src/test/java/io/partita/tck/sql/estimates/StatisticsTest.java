@@ -1,0 +1,94 @@
+package io.partita.tck.sql.estimates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class StatisticsTest {
+    private static final String LOG = """
+            CREATE TABLE log (host INT, id INT, level TEXT, line TEXT, PRIMARY KEY (host, id), INDEX by_level (level))
+            INSERT INTO log SELECT MOD(g, 2), g, CASE WHEN MOD(g, 10) = 0 THEN 'error' ELSE 'info' END, CONCAT('line ', g) FROM GENERATE_SERIES(1, 2400) g
+            """;
+
+    private static List<String> shown(Client client, String column) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (ResultSet rows = client.statement().executeQuery("SHOW STATISTICS log")) {
+            while (rows.next()) {
+                values.add(rows.getString(column));
+            }
+        }
+        return values;
+    }
+
+    @Test
+    void theyOutlastARestartAndFollowTheRows(@TempDir Path directory) throws SQLException {
+        List<String> taken;
+        try (Client client = new Client("jdbc:partita:file:" + directory).script(LOG)) {
+            assertThat(shown(client, "columns")).containsExactly("host", "host, id", "level");
+            assertThat(shown(client, "distinct_values")).containsExactly("2", "2400", "2");
+            assertThat(shown(client, "frequent_values")).endsWith("'info': 90 %, 'error': 10 %");
+            assertThat(shown(client, "sampled_rows")).containsOnly("2000");
+            taken = shown(client, "taken_at");
+        }
+        try (Client client = new Client("jdbc:partita:file:" + directory)) {
+            client.run("INSERT INTO log VALUES (0, 0, 'info', '')");
+            assertThat(shown(client, "taken_at")).isEqualTo(taken);
+            assertThat(client.run("SHOW TABLES")).containsExactly("log");
+            client.run("ANALYZE public.log, absent");
+            assertThat(client.statement().getWarnings().getMessage()).contains("ANALYZE skips \"absent\"");
+            assertThat(shown(client, "rows")).containsOnly("2401");
+            client.run("TRUNCATE log");
+            assertThat(shown(client, "histogram")).containsOnly("");
+        }
+    }
+
+    @Test
+    void aReadThatDiscardsNearlyAllNamesTheIndexThatHelps() throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:?scanLimitUnits=0").script(LOG)) {
+            String where = " WHERE host = 1 AND line = 'line 7'";
+            String advice = "CREATE INDEX ON log (host, line)";
+            for (String start :
+                    List.of("SELECT id FROM log", "SELECT COUNT(*) FROM log", "UPDATE log SET level = 'warn'")) {
+                client.run(start + where);
+                assertThat(client.statement().getWarnings().getSQLState()).isEqualTo("01P61");
+                assertThat(client.statement().getWarnings().getMessage()).endsWith(advice);
+            }
+            assertThat(client.explained("advice", "SELECT id FROM log" + where)).containsExactly(advice);
+            client.run(advice);
+            assertThat(client.items("SELECT id FROM log" + where)).isEqualTo(1);
+            client.run("CREATE INDEX ON log (line)");
+            assertThat(client.items("SELECT id FROM log WHERE level = 'info' AND line < 'line 2'"))
+                    .as("a wide range in place of a key is not refused")
+                    .isEqualTo(1_111);
+            assertThat((Throwable) client.statement().getWarnings()).isNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ROW_NUMBER() OVER (ORDER BY id)",
+                "SUM(id) OVER (ORDER BY id ROWS 3 PRECEDING)",
+                "LAG(id) OVER (PARTITION BY host ORDER BY id)",
+                "LEAD(id) OVER (ORDER BY id)",
+                "COUNT(*) OVER (ORDER BY id)"
+            })
+    @Tag("ci")
+    void aWindowThatEndsAtALimitHasTheRowsOfAWholeOne(String call) throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:?maxIntermediateBytes=1000000").script(LOG)) {
+            String query = "SELECT " + call + " FROM log WHERE host = 1 ORDER BY "
+                    + (call.contains("PARTITION") ? "host, id" : "id");
+            assertThat(client.run(query + " LIMIT 500"))
+                    .isEqualTo(client.run(query).subList(0, 500));
+        }
+    }
+}
