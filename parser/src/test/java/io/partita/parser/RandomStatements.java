@@ -347,7 +347,9 @@ final class RandomStatements {
             case 12 ->
                 dice.chance(50)
                         ? new Statement.Empty(NONE)
-                        : new Statement.WithoutEffect("VACUUM", Optional.empty(), NONE);
+                        : dice.chance(50)
+                                ? new Statement.Analyze(dice.list(0, 3, dice::name), NONE)
+                                : new Statement.WithoutEffect("VACUUM", Optional.empty(), NONE);
             case 0, 1 ->
                 new CreateTable(
                         dice.chance(30),

@@ -295,9 +295,10 @@ public final class PreparedQuery {
             boolean mayBeOfPlan = failure.isDenial()
                     || failure.code() == QueryErrorCode.SCAN_REFUSED
                     || failure.code() == QueryErrorCode.TYPE_MISMATCH;
-            Plan plain = mayBeOfPlan && execution.effects() == effects
-                    ? withReturned(variants.plain(text, arguments))
-                    : best;
+            if (!mayBeOfPlan || execution.effects() != effects) {
+                throw failure;
+            }
+            Plan plain = withReturned(variants.plain(text, arguments));
             if (paths(plain, arguments).equals(paths(best, arguments))) {
                 throw failure;
             }

@@ -92,13 +92,17 @@ final class Compilation {
     }
 
     /**
-     * The plan for all values.
+     * The plan for all values. PartiQL reads as DynamoDB does, and so always has the plain one.
      *
      * @param times the parameters that are dates or timestamps
      * @param taken how many rows of a query the caller takes at most, or null for all
      */
     CompiledStatement compile(Literals literals, Map<Integer, SqlType> times, @Nullable Long taken) {
-        return compile(literals, times, taken, new Estimator(literals, Estimator.Basis.SCHEMA));
+        return compile(
+                literals,
+                times,
+                taken,
+                new Estimator(literals, options.dialect().isSql() ? Estimator.Basis.SCHEMA : Estimator.Basis.PLAIN));
     }
 
     /**

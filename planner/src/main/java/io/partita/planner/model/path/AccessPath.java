@@ -247,9 +247,9 @@ public sealed interface AccessPath {
     /**
      * The alternatives of an OR, each with its own path and conditions. An item that two of them find is returned once.
      *
-     * @param scan finds the same items for a user who may only scan the table
+     * @param ofTable finds the same items for a user who may only read the table
      */
-    record Union(List<AccessChoice> parts, AccessChoice scan) implements AccessPath {
+    record Union(List<AccessChoice> parts, AccessChoice ofTable) implements AccessPath {
         public Union {
             parts = List.copyOf(parts);
         }

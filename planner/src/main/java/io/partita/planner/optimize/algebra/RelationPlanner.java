@@ -17,7 +17,7 @@ import io.partita.planner.optimize.algebra.decorrelation.Decorrelation;
 import io.partita.planner.optimize.algebra.node.RelBuilders;
 import io.partita.planner.optimize.algebra.rule.Rewrites;
 import io.partita.planner.optimize.estimate.Estimator;
-import java.util.EnumSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,6 +39,9 @@ public final class RelationPlanner {
     /** Each of them takes another planning of the whole statement. */
     private static final int MOST_WEIGHED_TABLES = 8;
 
+    /** A subquery that is weighed is built twice, and so each one within it four times. */
+    private static final int MOST_WEIGHED_SUBQUERIES = 6;
+
     private final RelOptCluster cluster = Rewrites.cluster();
     private final Estimator estimator;
     private final SessionOptions options;
@@ -54,13 +57,13 @@ public final class RelationPlanner {
     private double unitsOfRun;
 
     private final Set<OwnPlan> ownPlans;
-    private final Set<OwnPlan> offered = EnumSet.noneOf(OwnPlan.class);
+    private final List<OwnPlan> offered = new ArrayList<>();
 
     /** The query of the statement, and how many of its rows are taken; null for all. */
     private record WantedRows(BoundRelation query, @Nullable Long taken) {}
 
     /** A plan of the statement, and its expected read units. */
-    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans, Set<OwnPlan> offered) {}
+    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans, List<OwnPlan> offered) {}
 
     /** What is planned apart from the query that uses it. */
     private record Apart(Set<CommonIdentity> computedOnce, Set<OwnPlan> subqueries) {}
@@ -125,8 +128,10 @@ public final class RelationPlanner {
             }
         }
         Set<OwnPlan> own = Set.of();
-        for (OwnPlan kind : inline.offered()) {
-            if (kind.mayImprove(estimator)) {
+        for (OwnPlan kind : OwnPlan.values()) {
+            if (inline.offered().contains(kind)
+                    && inline.offered().size() <= MOST_WEIGHED_SUBQUERIES
+                    && kind.mayImprove(estimator)) {
                 Set<OwnPlan> more = Stream.concat(own.stream(), Stream.of(kind)).collect(Collectors.toSet());
                 WeighedPlan other = weighed(wanted, readsOnce, new Apart(once, more), estimator, options);
                 if (kind.improves(other.rows(), other.units(), best.units())) {

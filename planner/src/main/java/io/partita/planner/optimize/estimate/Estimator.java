@@ -42,6 +42,8 @@ public final class Estimator implements KnownValues {
     public record Basis(Latitude latitude, Map<String, SampledRows> samples, Arguments arguments) {
         /** For a plan that serves all values. */
         public static final Basis SCHEMA = new Basis(Latitude.FREE, Map.of(), Arguments.NONE);
+
+        public static final Basis PLAIN = new Basis(Latitude.PLAIN, Map.of(), Arguments.NONE);
     }
 
     /**

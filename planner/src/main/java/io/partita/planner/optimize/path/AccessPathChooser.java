@@ -126,17 +126,20 @@ public final class AccessPathChooser {
     private AccessChoice choose() {
         List<AccessTarget> targets = targets();
         List<CostedPath> keyed = keyed(targets);
-        List<CostedPath> contenders = keyed.isEmpty()
-                ? List.of(cheapestScan(targets))
-                : new PathRanking(request, estimator).contenders(keyed);
-        CostedPath chosen = contenders.get(0);
-        CostedPath plain = keyed.stream().min(CostedPath.BEST_FIRST).orElse(chosen);
+        CostedPath plain = keyed.isEmpty() ? cheapestScan(targets) : plain(keyed);
+        boolean mustBeCurrent = estimator.latitude() == Latitude.CURRENT_ROWS && !PathRanking.mayLag(plain);
+        List<CostedPath> allowed = keyed.stream()
+                .filter(path -> !mustBeCurrent || !PathRanking.mayLag(path))
+                .toList();
+        CostedPath chosen = allowed.isEmpty()
+                ? plain
+                : new PathRanking(request, estimator).contenders(allowed).get(0);
         checkEntries(chosen);
         Optional<String> contradiction =
                 new Contradictions(estimator, chosen.rangedAttributes()).find(request.conjuncts());
         if (contradiction.isPresent()) {
             return nothing(contradiction.get());
-        } else if (!chosen.equals(plain)) {
+        } else if (!chosen.path().equals(plain.path())) {
             estimator.noteDeparture();
             List<OrderTerm> relied = reliedOrder(plain, chosen);
             if (!relied.isEmpty()) {
@@ -159,6 +162,20 @@ public final class AccessPathChooser {
         return keyed.size() > 1 && isDoubtful(chosen)
                 ? choice.withPath(chosen.path().withRival(rival(chosen)))
                 : choice;
+    }
+
+    /** The path that guesses would choose. Statistics only matter among paths of one reach, and so for the order of documents and for lag. */
+    private CostedPath plain(List<CostedPath> keyed) {
+        if (keyed.size() == 1
+                || !estimator.hasSample(request.table())
+                || (request.table().isSqlTable() && estimator.latitude() == Latitude.FREE)) {
+            return Collections.min(keyed, CostedPath.BEST_FIRST);
+        }
+        AccessPathChooser guessing =
+                new AccessPathChooser(request, new Estimator(estimator, Estimator.Basis.PLAIN), isOfUnion);
+        return guessing.keyed(guessing.targets()).stream()
+                .min(CostedPath.BEST_FIRST)
+                .orElse(keyed.get(0));
     }
 
     private List<CostedPath> keyed(List<AccessTarget> targets) {

@@ -6,7 +6,6 @@ import io.partita.planner.model.path.Cardinality;
 import io.partita.planner.model.path.Estimate;
 import io.partita.planner.model.path.KeyedAccess;
 import io.partita.planner.optimize.estimate.Estimator;
-import io.partita.planner.optimize.estimate.Latitude;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,11 +25,9 @@ record PathRanking(AccessRequest request, Estimator estimator) {
     List<CostedPath> contenders(List<CostedPath> paths) {
         List<CostedPath> open = new ArrayList<>(paths);
         open.sort(CostedPath.BEST_FIRST);
-        CostedPath plain = open.get(0);
-        if (estimator.isPlain() || hasFewKeys(plain)) {
-            return List.of(plain);
-        } else if (estimator.latitude() == Latitude.CURRENT_ROWS && !mayLag(plain)) {
-            open.removeIf(PathRanking::mayLag);
+        CostedPath first = open.get(0);
+        if (estimator.isPlain() || hasFewKeys(first)) {
+            return List.of(first);
         }
         for (CostedPath path : List.copyOf(open)) {
             if (open.stream().anyMatch(other -> beats(other, path))) {

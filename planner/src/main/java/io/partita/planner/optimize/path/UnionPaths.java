@@ -33,12 +33,11 @@ final class UnionPaths {
 
     /** The unions that may be better than the paths by one key. */
     List<CostedPath> beside(List<CostedPath> single) {
-        List<Set<Scalar>> followed =
-                single.stream().map(path -> path.cardinality().narrowing()).toList();
+
         return request.conjuncts().stream()
                 .filter(KeyedAccess::isSplittable)
                 .limit(MOST_UNIONS)
-                .flatMap(either -> union((Scalar.Call) either, followed).stream())
+                .flatMap(either -> union((Scalar.Call) either, single).stream())
                 .filter(union -> single.stream().noneMatch(path -> isAsGood(path, union)))
                 .toList();
     }
@@ -59,7 +58,7 @@ final class UnionPaths {
         return output;
     }
 
-    private Optional<CostedPath> union(Scalar.Call either, List<Set<Scalar>> followed) {
+    private Optional<CostedPath> union(Scalar.Call either, List<CostedPath> single) {
         AttributePaths output = output(request);
         List<AccessChoice> parts = new ArrayList<>();
         for (Scalar alternative : either.operands()) {
@@ -67,15 +66,16 @@ final class UnionPaths {
             conjuncts.addAll(PredicateSplit.without(request.conjuncts(), Set.of(either)));
             AccessChoice part = chooser.apply(request.part(conjuncts, output));
             boolean addsNothing = !(part.path() instanceof AccessPath.Nothing)
-                    && followed.stream()
-                            .anyMatch(each -> each.containsAll(
-                                    part.estimate().cardinality().narrowing()));
+                    && single.stream()
+                            .anyMatch(each -> each.cardinality()
+                                    .narrowing()
+                                    .containsAll(part.estimate().cardinality().narrowing()));
             if (part.path().reach() == Reach.ALL || addsNothing) {
                 return Optional.empty();
             }
             parts.add(part);
         }
-        AccessPath path = new AccessPath.Union(parts, scan(output));
+        AccessPath path = new AccessPath.Union(parts, ofTable(single, output));
         return Optional.of(new CostedPath(
                 AccessTarget.of(request.table()),
                 path,
@@ -84,17 +84,21 @@ final class UnionPaths {
                 Estimate.together(parts.stream().map(AccessChoice::estimate).toList())));
     }
 
-    private AccessChoice scan(AttributePaths output) {
-        CostedPath scan = weighing.scan(AccessTarget.of(request.table()));
-        AttributePaths read = output.plus(scan.split().remainderPaths());
+    /** The path that needs no index. */
+    private AccessChoice ofTable(List<CostedPath> single, AttributePaths output) {
+        CostedPath path = single.stream()
+                .filter(each -> each.target().index() == null && each.path().reach() == Reach.EQUALITY)
+                .findFirst()
+                .orElseGet(() -> weighing.scan(AccessTarget.of(request.table())));
+        AttributePaths read = output.plus(path.split().remainderPaths());
         return new AccessChoice(
-                scan.path(),
-                scan.split().filter(),
-                scan.split().remainder(),
+                path.path(),
+                path.split().filter(),
+                path.split().remainder(),
                 read.isWhole() ? List.of() : read.projection(),
                 false,
                 0,
-                scan.estimate(),
+                path.estimate(),
                 List.of(),
                 List.of(),
                 AccessChoice.Departure.NONE);

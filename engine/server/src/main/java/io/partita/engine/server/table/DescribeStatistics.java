@@ -47,6 +47,7 @@ public record DescribeStatistics(ItemStore store, Resources resources) implement
         Parameters request = call.read(REQUEST);
         String table = request.require(TABLE);
         Map<String, AttributeValue> parameters = request.require(KEY).checked();
+        call.permission().require("DescribeTable", resources.table(table));
         if (!mayRead(table, call.permission())) {
             return item(
                     "denied",

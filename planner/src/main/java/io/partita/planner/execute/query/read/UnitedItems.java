@@ -7,7 +7,7 @@ import io.partita.planner.model.path.AccessPath;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The items of the parts of a union. If the user may not read one of their keys, a scan of the table finds the remaining items. */
+/** The items of the parts of a union. If the user may not read one of their keys, a query or scan of the table finds the remaining items. */
 final class UnitedItems implements Cursor<Item> {
     private final AccessRead read;
     private final AccessPath.Union union;
@@ -19,7 +19,7 @@ final class UnitedItems implements Cursor<Item> {
         try {
             items = TableReader.openEach(read.access().parts(), read.context(), read.demand());
         } catch (QueryException failure) {
-            scanIfDenied(failure);
+            readTableIfDenied(failure);
         }
     }
 
@@ -39,18 +39,18 @@ final class UnitedItems implements Cursor<Item> {
         try {
             return items.next();
         } catch (QueryException failure) {
-            scanIfDenied(failure);
+            readTableIfDenied(failure);
             return items.next();
         }
     }
 
-    private void scanIfDenied(QueryException failure) {
+    private void readTableIfDenied(QueryException failure) {
         if (!failure.isDenial()) {
             throw failure;
         }
         items.close();
         try {
-            items = TableReader.open(read.access().by(union.scan()), read.context(), read.demand());
+            items = TableReader.open(read.access().by(union.ofTable()), read.context(), read.demand());
         } catch (QueryException refusal) {
             failure.addSuppressed(refusal);
             throw failure;

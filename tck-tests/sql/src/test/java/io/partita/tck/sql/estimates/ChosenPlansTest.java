@@ -54,6 +54,7 @@ class ChosenPlansTest {
             6 | SELECT COUNT(*) FROM tickets k JOIN notes n ON n.tenant = k.tenant AND n.ticket >= k.id - 3 AND k.id > n.ticket WHERE k.tenant = 1 AND k.id = 99
             5 | SELECT COUNT(*) FROM docs WHERE state = 'active' AND mail = 'm7'
             7 127 247 367 487 | SELECT sk FROM docs WHERE pk = 'ORG#1' AND mail = 'm7'
+            7 8 127 128 247 248 367 368 487 488 | SELECT sk FROM docs WHERE pk = 'ORG#1' AND mail IN ('m8', 'm7')
             487 367 | SELECT sk FROM docs WHERE pk = 'ORG#1' AND mail = 'm7' ORDER BY sk DESC LIMIT 2
             """;
     private static final String BY_STATISTICS = """
@@ -143,7 +144,7 @@ class ChosenPlansTest {
             assertThat(units.sum())
                     .as("only joins probe their tables: 100 items of each of five keys, once")
                     .isBetween(0.5, 5.0);
-            String update = "UPDATE tickets SET mail = mail WHERE tenant = 1 AND owner = 50";
+            String update = "UPDATE tickets SET mail = mail WHERE tenant = 1 AND mail = 'm7'";
             assertThat(client.items(update))
                     .as("a write does not rely on an index that may lag")
                     .isGreaterThanOrEqualTo(600);

@@ -169,6 +169,8 @@ class RangePoliciesTest {
                         "INSERT INTO " + table + " SELECT 1, g, g, g, g FROM GENERATE_SERIES(1, 200) g"))
                 .isEmpty();
         for (int turn = 0; turn < 2; turn++) {
+            assertThat(answer(READER, execution, "SELECT b FROM " + table + " WHERE a = 1 AND (b = 3 OR pay = 7)"))
+                    .isEqualTo("3 7");
             assertThat(answer(READER, execution, "SELECT b FROM " + table + " WHERE a = 1 AND pay = 7"))
                     .isEqualTo("7");
             assertThat(answer(READER, execution, "SELECT b FROM " + table + " WHERE a = 1 AND age = 99"))
