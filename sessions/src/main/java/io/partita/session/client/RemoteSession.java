@@ -200,6 +200,13 @@ public final class RemoteSession implements SqlSession {
                 Reply reply = current.offer(request, limit);
                 boolean isLeft =
                         reply == null || (isRepeatable && reply.isCutOff() && current.held() == Reply.Held.NOTHING);
+                if (isLeft
+                        && reply != null
+                        && request instanceof SessionRequest.Execute execute
+                        && execute.mode().inTransaction()) {
+                    // The next transaction must not continue what this one has begun there.
+                    current.release(new SessionRequest.Discard());
+                }
                 return isLeft ? null : new Answered(current, reply);
             } catch (SessionLost lost) {
                 if (lost.mayHaveRun() && !isRepeatable) {

@@ -4,6 +4,7 @@ import io.partita.engine.api.request.RequestToken;
 import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.LocalCommit;
 import io.partita.session.LocalSession;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ServedTransaction {
     private final UserWorkspace workspace;
     private volatile @Nullable LocalTransaction current;
+    private @Nullable Isolation isolation;
 
     ServedTransaction(UserWorkspace workspace) {
         this.workspace = workspace;
@@ -26,6 +28,11 @@ final class ServedTransaction {
     /** The transaction, which begins if there is none. */
     LocalTransaction in(SessionRequest.Mode mode) {
 
+        // A driver of 0.4 does not discard a transaction that it has taken into its own process.
+        if (mode.isolation() != isolation && held() == Reply.Held.NOTHING) {
+            discard();
+        }
+        isolation = mode.isolation();
         LocalTransaction transaction = current;
         if (transaction == null) {
             transaction = new LocalSession(workspace.engine()).begin(mode.isolation());

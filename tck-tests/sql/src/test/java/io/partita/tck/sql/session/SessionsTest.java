@@ -4,8 +4,13 @@ import static io.partita.tck.sql.session.Sql.run;
 import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
@@ -57,7 +62,24 @@ class SessionsTest {
     private static final String BALANCES = "SELECT n FROM accounts ORDER BY id";
 
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final ItemStore store = closing(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory()));
+
+    /** Whether the reads of sessions fail, while those that the driver sends itself succeed. */
+    private volatile boolean isCutOff;
+
+    private final ItemStore store =
+            closing(new ForwardingStore(new EmbeddedItemStoreProvider().open(new StoreLocation.Memory())) {
+                @Override
+                public GetResponse get(GetRequest request) {
+                    if (request.table().equals("accounts")
+                            && isCutOff
+                            && StackWalker.getInstance()
+                                    .walk(frames -> frames.anyMatch(
+                                            frame -> frame.getClassName().startsWith("io.partita.session.service")))) {
+                        throw new StoreException(ErrorCode.UNAVAILABLE, "the partition has no leader");
+                    }
+                    return super.get(request);
+                }
+            });
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicInteger itemRequests = new AtomicInteger();
     private final Set<String> operations = ConcurrentHashMap.newKeySet();
@@ -141,6 +163,21 @@ class SessionsTest {
         assertThat(relay.requests).hasValue(4);
         assertThat(itemRequests).hasValue(0);
         assertThat(operations).contains("PutItem", "TransactWriteItems");
+    }
+
+    @Test
+    void aTransactionThatLeftItsNodeDoesNotWeakenTheNextOne() throws Exception {
+        String read = "SELECT n FROM accounts WHERE id = 1";
+        run(session, read);
+        itemRequests.set(0);
+        isCutOff = true;
+        run(session, "BEGIN ISOLATION LEVEL READ COMMITTED", read, "COMMIT");
+        isCutOff = false;
+        assertThat(itemRequests).hasPositiveValue();
+
+        run(session, "BEGIN ISOLATION LEVEL SERIALIZABLE", read, "UPDATE accounts SET n = 0 WHERE id = 2");
+        run(other, "UPDATE accounts SET n = 0 WHERE id = 1");
+        assertThat(stateOf(() -> run(session, "COMMIT"))).isEqualTo("40001");
     }
 
     @Test
