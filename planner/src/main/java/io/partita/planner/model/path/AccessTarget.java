@@ -131,7 +131,12 @@ public record AccessTarget(SqlTable table, @Nullable IndexDefinition index, bool
 
     /** Whether it is a sparse or partial index. */
     public boolean leavesRowsOut() {
-        return !sparseBeyond(List.of()).isEmpty()
+        return leavesRowsOut(List.of());
+    }
+
+    /** Whether it may lack rows that meet some conjuncts. */
+    public boolean leavesRowsOut(List<Scalar> conjuncts) {
+        return !sparseBeyond(conjuncts).isEmpty()
                 || key().attributes().stream()
                         .map(attribute -> table.rules().packed().get(attribute.name()))
                         .anyMatch(packed -> packed != null && packed.condition() != null);

@@ -85,7 +85,7 @@ record PathRanking(AccessRequest request, Estimator estimator) {
                 && (isNarrower || earliness(one) > earliness(other))
                 && earliness(one) >= earliness(other)
                 && hasOneCondition(other)
-                && !other.target().leavesRowsOut()
+                && !isNarrowedBySparseness(other)
                 && (!one.path().fetchesItems() || other.path().fetchesItems())
                 && one.cardinality().ranges()
                         <= Math.max(FEW_KEYS, other.cardinality().ranges());
@@ -98,7 +98,11 @@ record PathRanking(AccessRequest request, Estimator estimator) {
                 || (one.cardinality().narrowing().equals(best.cardinality().narrowing())
                         && earliness(one) == earliness(best)
                         && hasOneCondition(one)
-                        && !one.target().leavesRowsOut());
+                        && !isNarrowedBySparseness(one));
+    }
+
+    private static boolean isNarrowedBySparseness(CostedPath path) {
+        return path.target().leavesRowsOut(List.copyOf(path.cardinality().narrowing()));
     }
 
     /** The alternatives of an OR follow more conjuncts than those that they have in common. */

@@ -94,12 +94,12 @@ class FirstRowsTest {
     void aRaceShowsTheAttributesOfItsLaterRows() throws SQLException {
         try (Client client = new Client(URL).script("""
                 CREATE TABLE notes (id NUMBER PARTITION KEY, n NUMBER, GLOBAL INDEX by_n (n)) WITH (ordered = true)
-                INSERT INTO notes (id, n) SELECT g, g FROM GENERATE_SERIES(1, 200) g
+                INSERT INTO notes (id, n) SELECT g, g FROM GENERATE_SERIES(1, 120) g
                 SELECT COUNT(*) FROM notes.by_n
                 """).describeAgain("notes")) {
             // No sample can have the attributes of an open transaction.
-            client.script("BEGIN").script("UPDATE notes SET rare = 1 WHERE id IN (3, 193)");
-            for (int least : List.of(0, 190)) {
+            client.script("BEGIN").script("UPDATE notes SET rare = 1 WHERE id IN (3, 113)");
+            for (int least : List.of(0, 110)) {
                 String query = "SELECT * FROM notes WHERE n > " + least + " ORDER BY id LIMIT 5";
                 assertThat(client.explained("if few rows qualify", query)).hasSize(1);
                 assertThat(client.statement().executeQuery(query).findColumn("rare"))
