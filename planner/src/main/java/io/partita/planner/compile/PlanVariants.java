@@ -82,7 +82,8 @@ public final class PlanVariants {
     }
 
     /** The plans for one set of samples, and all questions that they rest on. */
-    private record Generation(Map<String, Long> samples, List<SampleQuestion> questions, List<PlanVariant> plans) {}
+    private record Generation(
+            Map<String, SampledRows> samples, List<SampleQuestion> questions, List<PlanVariant> plans) {}
 
     PlanVariants(SqlCatalog catalog, List<SqlTable> tables, Plan general, Replanning replanning) {
         this.catalog = catalog;
@@ -119,28 +120,33 @@ public final class PlanVariants {
 
     private Map<String, SampledRows> samples() {
         StatisticsCache statistics = catalog.statistics();
-        if (tables.stream()
-                .noneMatch(table -> statistics.isLarge(catalog.latest(table).description()))) {
+        boolean mayBeLarge = false;
+        for (SqlTable table : tables) {
+            mayBeLarge = mayBeLarge || statistics.isLarge(catalog.latest(table).description());
+        }
+        if (!mayBeLarge) {
             return Map.of();
         }
         Map<String, SampledRows> samples = new HashMap<>();
-        tables.forEach(table -> samples.computeIfAbsent(table.name(), statistics::of));
-        // An empty table says nothing of the rows that it is about to get.
-        samples.values().removeIf(sample -> sample.statistics().sampled() == 0);
-        return samples.values().stream().anyMatch(sample -> sample.statistics().rows() >= StatisticsCache.FEW_ROWS)
-                ? samples
-                : Map.of();
+        long mostRows = 0;
+        for (SqlTable table : tables) {
+            SampledRows sample = statistics.of(table.name());
+            // An empty table says nothing of the rows that it is about to get.
+            if (sample != null && sample.size() > 0) {
+                samples.put(table.name(), sample);
+                mostRows = Math.max(mostRows, sample.statistics().rows());
+            }
+        }
+        return mostRows >= StatisticsCache.FEW_ROWS ? samples : Map.of();
     }
 
     private Plan choose(String text, Estimator.Basis basis) {
-        Map<String, Long> stamps = new HashMap<>();
-        basis.samples()
-                .forEach(
-                        (table, sample) -> stamps.put(table, sample.statistics().takenAt()));
+
         SoftReference<Generation> kept = generations.get(basis.latitude());
         Generation known = kept == null ? null : kept.get();
-        Generation generation =
-                known != null && known.samples().equals(stamps) ? known : new Generation(stamps, List.of(), List.of());
+        Generation generation = known != null && known.samples().equals(basis.samples())
+                ? known
+                : new Generation(basis.samples(), List.of(), List.of());
         double[] answers = answers(generation.questions(), basis);
         Plan nearest = null;
         double least = generation.plans().size() < MOST_PLANS ? TOLERANCE : WIDE_TOLERANCE;

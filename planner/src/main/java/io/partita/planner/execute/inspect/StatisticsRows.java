@@ -32,7 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalDouble;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -118,7 +118,8 @@ final class StatisticsRows {
             AccessTarget target, List<KeyPart> prefix, SampledRows sample, BitSet entries) {
         List<Scalar> values =
                 prefix.stream().map(part -> ComputedKey.unordered(part.value())).toList();
-        OptionalDouble distinct = sample.distinct(values, entries, KeyPart.arguments());
+        Optional<Double> distinct =
+                sample.variety(values, entries, KeyPart.arguments()).map(SampledRows.Variety::distinct);
         List<String> sorted = distinct.isEmpty() ? List.of() : sorted(values, sample, entries);
         return ShownRows.row(
                 target.table().name(),
@@ -127,7 +128,7 @@ final class StatisticsRows {
                         .map(part -> Objects.requireNonNullElse(part.column(), part.text()))
                         .collect(Collectors.joining(", ")),
                 Math.round(entries.cardinality() * sample.weight()),
-                distinct.isEmpty() ? null : Math.round(distinct.getAsDouble()),
+                distinct.isEmpty() ? null : Math.round(distinct.get()),
                 frequent(sorted),
                 IntStream.rangeClosed(0, sorted.isEmpty() ? -1 : BUCKETS)
                         .mapToObj(bound -> sorted.get(bound * (sorted.size() - 1) / BUCKETS))

@@ -223,7 +223,7 @@ final class OperatorOpener {
         if (!window.isPresorted()) {
             return WindowedTuples.open(window, open(window.input(), demand.ofAllItems()), context);
         }
-        boolean grows = window.calls().stream().allMatch(WindowCall::looksOnlyBack);
+        boolean grows = window.calls().stream().allMatch(WindowCall::needsAtMostNextRow);
         return new RunByRun(
                 open(window.input(), demand.ofUnknownItems()),
                 columns(window.partition()),

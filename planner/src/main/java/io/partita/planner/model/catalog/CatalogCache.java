@@ -351,7 +351,8 @@ final class CatalogCache {
     long writes(String table, long items) {
         samples.wrote(table);
         statistics.wrote(table, items);
-        return written.computeIfAbsent(table, name -> new AtomicLong()).addAndGet(items);
+        AtomicLong known = written.get(table);
+        return (known != null ? known : written.computeIfAbsent(table, name -> new AtomicLong())).addAndGet(items);
     }
 
     void wrote(String table, long items) {

@@ -306,9 +306,13 @@ public record Arguments(
         List<Arguments> each = List.of(this);
         for (Keys join : keys) {
             if (join.rows().size() > 1 && scalars.get().anyMatch(join::isReadBy)) {
-                each = each.stream()
-                        .flatMap(outer -> join.rows().stream().map(key -> outer.only(join.first(), key)))
-                        .toList();
+                List<Arguments> more = new ArrayList<>(each.size() * join.rows().size());
+                for (Arguments outer : each) {
+                    for (List<AttributeValue> key : join.rows()) {
+                        more.add(outer.only(join.first(), key));
+                    }
+                }
+                each = more;
             }
         }
         return each;

@@ -1,5 +1,6 @@
 package io.partita.planner.model.plan;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.RankingFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.WindowFunction;
@@ -30,8 +31,8 @@ public record WindowCall(
         operands = List.copyOf(operands);
     }
 
-    /** Whether its result needs no row after the last peer of its own. */
-    public boolean looksOnlyBack() {
+    /** Whether its result needs at most one row after the last peer of its own. */
+    public boolean needsAtMostNextRow() {
         boolean endsAtRow =
                 frame.end().kind() == FrameBoundKind.CURRENT_ROW || frame.end().kind() == FrameBoundKind.PRECEDING;
         if (!(function instanceof RankingFunction ranking)) {
@@ -39,10 +40,17 @@ public record WindowCall(
         }
         return switch (ranking) {
             case ROW_NUMBER, RANK, DENSE_RANK -> true;
-            case LAG -> operands.size() == 1;
+            case LAG -> isOfNeighbour();
+            case LEAD -> isOfNeighbour() && !ignoreNulls;
             case FIRST_VALUE, LAST_VALUE, NTH_VALUE -> endsAtRow;
-            case PERCENT_RANK, CUME_DIST, NTILE, LEAD -> false;
+            case PERCENT_RANK, CUME_DIST, NTILE -> false;
         };
+    }
+
+    private boolean isOfNeighbour() {
+        return operands.size() == 1
+                || (operands.get(1) instanceof Scalar.Constant rows
+                        && rows.value().equals(AttributeValue.of(1)));
     }
 
     /** Which rows around a row a window function sees. */

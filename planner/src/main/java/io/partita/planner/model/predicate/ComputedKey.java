@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.Shards;
 import io.partita.planner.model.type.SqlType;
@@ -65,7 +66,7 @@ public sealed interface ComputedKey {
                         && (call.function() == ScalarFunctions.TIME_ORDER
                                 || call.function() == ScalarFunctions.TIME_FORM)
                         && !call.operands().contains(new Scalar.Constant(AttributeValue.of(SqlType.INTERVAL.name())))
-                ? unordered(call.operands().get(0))
+                ? unordered(SourceName.strip(call.operands().get(0)))
                 : scalar;
     }
 

@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -52,9 +51,12 @@ public final class SampledRows {
     private final int size;
     private final Map<ZonedScalar, Optional<SortedValues>> sorted = new ConcurrentHashMap<>();
 
-    private final Map<DistinctCount, OptionalDouble> counted = new ConcurrentHashMap<>();
+    private final Map<DistinctCount, Optional<Variety>> counted = new ConcurrentHashMap<>();
 
     private record DistinctCount(Set<Scalar> expressions, BitSet rows) {}
+
+    /** How many values there are, and how many rows the most common one has. */
+    public record Variety(double distinct, double mostRows) {}
 
     private record ZonedScalar(Scalar value, @Nullable ZoneId zone) {}
 
@@ -65,6 +67,10 @@ public final class SampledRows {
 
     public TableStatistics statistics() {
         return statistics;
+    }
+
+    public int size() {
+        return size;
     }
 
     /** For how many rows of the table one of the sample stands. */
@@ -184,7 +190,7 @@ public final class SampledRows {
      * The distinct values that some expressions have together, in the part of the table that some rows stand for.
      * This is the estimator Duj1 of Haas and Stokes (1998). It is empty if the sample cannot tell.
      */
-    public OptionalDouble distinct(List<Scalar> expressions, BitSet rows, Arguments arguments) {
+    public Optional<Variety> variety(List<Scalar> expressions, BitSet rows, Arguments arguments) {
         if (counted.size() > MOST_COUNTS) {
             counted.clear();
         }
@@ -193,13 +199,13 @@ public final class SampledRows {
                 absent -> count(expressions, rows, arguments));
     }
 
-    private OptionalDouble count(List<Scalar> expressions, BitSet rows, Arguments arguments) {
+    private Optional<Variety> count(List<Scalar> expressions, BitSet rows, Arguments arguments) {
         List<SortedValues> columns = expressions.stream()
                 .map(each -> sorted(each, arguments))
                 .filter(Objects::nonNull)
                 .toList();
         if (columns.size() < expressions.size() || rows.isEmpty()) {
-            return OptionalDouble.empty();
+            return Optional.empty();
         }
         long[] keys = rows.stream()
                 .mapToLong(row -> {
@@ -213,12 +219,18 @@ public final class SampledRows {
                 .toArray();
         double distinct = 0;
         double once = 0;
-        for (int place = 0; place < keys.length; place++) {
-            if (place == 0 || keys[place] != keys[place - 1]) {
+        int longest = 0;
+        int start = 0;
+        for (int end = 1; end <= keys.length; end++) {
+            if (end == keys.length || keys[end] != keys[start]) {
                 distinct++;
-                once += place + 1 == keys.length || keys[place] != keys[place + 1] ? 1 : 0;
+                once += end - start == 1 ? 1 : 0;
+                longest = Math.max(longest, end - start);
+                start = end;
             }
         }
-        return OptionalDouble.of(keys.length * distinct / (keys.length - once + once / weight()));
+        // That a value is drawn once says nothing of its rows.
+        return Optional.of(new Variety(
+                keys.length * distinct / (keys.length - once + once / weight()), 1 + (longest - 1) * weight()));
     }
 }

@@ -52,7 +52,8 @@ public final class StatisticsCache {
     }
 
     private TableSlot slot(String table) {
-        return slots.computeIfAbsent(table, name -> new TableSlot());
+        TableSlot known = slots.get(table);
+        return known != null ? known : slots.computeIfAbsent(table, name -> new TableSlot());
     }
 
     /** Whether a table may have so many rows that statistics pay. */
@@ -128,7 +129,9 @@ public final class StatisticsCache {
     }
 
     public void wrote(String table, long items) {
-        slot(table).writes.add(items);
+        if (items > 0) {
+            slot(table).writes.add(items);
+        }
     }
 
     /** Notes that a read had far more items than expected, so that other clients may have changed the table. */

@@ -8,6 +8,7 @@ import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.TableAccess;
 import io.partita.planner.optimize.estimate.Estimator;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -24,16 +25,26 @@ enum OwnPlan {
     }
 
     /** Whether the plan in which these subqueries are executed is better than one of so many units. */
-    boolean improves(RowNode plan, double units, double unitsOfJoins) {
+    boolean improves(RowNode plan, double units, double unitsOfJoins, Estimator estimator) {
         if (this == OF_BOUNDS) {
             return RowTree.accesses(plan).stream().anyMatch(access -> follows(access, LookedUp::hasSubquery));
         }
-        return 2 * units < unitsOfJoins
-                && plan instanceof RowNode.WithSubqueries with
-                && with.subqueries().stream()
-                        .filter(each -> !each.outer().isEmpty())
-                        .flatMap(each -> RowTree.accesses(each.query()).stream())
-                        .allMatch(access -> follows(access, LookedUp::isIn));
+        if (!(plan instanceof RowNode.WithSubqueries with)) {
+            return false;
+        }
+        List<TableAccess> repeated = with.subqueries().stream()
+                .filter(each -> !each.outer().isEmpty())
+                .flatMap(each -> RowTree.accesses(each.query()).stream())
+                .toList();
+        boolean isSafer = repeated.stream().anyMatch(access -> avoidsSkew(access, estimator));
+        return (isSafer ? units < 2 * unitsOfJoins : 2 * units < unitsOfJoins)
+                && repeated.stream().allMatch(access -> follows(access, LookedUp::isIn));
+    }
+
+    /** Whether a limit ends a read of which a join would take all rows, also those of a common value. */
+    private static boolean avoidsSkew(TableAccess access, Estimator estimator) {
+        return access.estimate().items() < access.estimate().cardinality().items()
+                && access.path().targets().stream().anyMatch(target -> estimator.hasSkew(target.table()));
     }
 
     /** How often the correlated subqueries of a query with so many rows are expected to run. */

@@ -134,7 +134,7 @@ public final class RelationPlanner {
                     && kind.mayImprove(estimator)) {
                 Set<OwnPlan> more = Stream.concat(own.stream(), Stream.of(kind)).collect(Collectors.toSet());
                 WeighedPlan other = weighed(wanted, readsOnce, new Apart(once, more), estimator, options);
-                if (kind.improves(other.rows(), other.units(), best.units())) {
+                if (kind.improves(other.rows(), other.units(), best.units(), estimator)) {
                     best = other;
                     own = more;
                 }
@@ -202,7 +202,7 @@ public final class RelationPlanner {
     int add(BoundRelation query, SubqueryFunction.Form form, OuterQuery around) {
         estimator.noteDeparture();
         int number = nextNumber();
-        Converted rows = convert(query, around, true);
+        Converted rows = convert(query, around, true, form == SubqueryFunction.Form.EXISTS ? Long.valueOf(1) : null);
         add(new RowNode.Subquery(number, form, names(around), rows.node()), rows.units());
         return number;
     }

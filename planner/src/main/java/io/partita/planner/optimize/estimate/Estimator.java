@@ -134,6 +134,11 @@ public final class Estimator implements KnownValues {
         return Optional.ofNullable(sampled.get(table.name())).map(sample -> Math.max(1, sample.rows(all)));
     }
 
+    /** Whether a value that is looked up in a table may have far more rows than its estimate says. */
+    public boolean hasSkew(SqlTable table) {
+        return hasSample(table) && sampled.get(table.name()).hasSkew();
+    }
+
     /** Notes that the schema has left a choice open, which statistics would decide. */
     public void noteChoice() {
         hasChoice = true;

@@ -23,6 +23,11 @@ final class TableEstimates {
     /** Fewer rows of a sample say only that the table has not very many. */
     private static final int SURE_ROWS = 3;
 
+    /** A value with so many times the rows of an average one makes the average unsafe. */
+    private static final int SKEW = 10;
+
+    private static final int RARE_ROWS = 24;
+
     private final String table;
     private final SampledRows sample;
     private final Arguments arguments;
@@ -30,6 +35,7 @@ final class TableEstimates {
     private final Map<Scalar, Optional<BitSet>> matches = new HashMap<>();
     private final Set<Scalar> searched = new HashSet<>();
     private final Map<Set<Scalar>, Double> estimates = new HashMap<>();
+    private boolean hasSkew;
 
     TableEstimates(String table, SampledRows sample, Arguments arguments) {
         this.table = table;
@@ -75,7 +81,9 @@ final class TableEstimates {
                 .map(TableEstimates::subject)
                 .toList();
         double average = (double) sample.statistics().rows()
-                / sample.distinct(equal, sample.all(), arguments).orElse(1);
+                / sample.variety(equal, sample.all(), arguments)
+                        .map(SampledRows.Variety::distinct)
+                        .orElse(1.0);
         double rare = Math.min(known, average);
         return Math.max(Math.min(1, rare), rare * shareOfUnknown(conjuncts, sample.all()));
     }
@@ -88,7 +96,8 @@ final class TableEstimates {
         for (Scalar conjunct : conjuncts) {
             if (match(conjunct).isPresent()) {
                 continue;
-            } else if (is(conjunct, ScalarFunctions.EQUAL) || is(conjunct, ScalarFunctions.IN)) {
+            }
+            if (is(conjunct, ScalarFunctions.EQUAL) || is(conjunct, ScalarFunctions.IN)) {
                 equal.add(subject(conjunct));
             } else if (LookedUp.onlyNarrows(conjunct)) {
                 bounds.merge(subject(conjunct), is(conjunct, ScalarFunctions.BETWEEN) ? 2 : 1, Integer::sum);
@@ -99,11 +108,23 @@ final class TableEstimates {
         for (int count : bounds.values()) {
             share /= count > 1 ? Guesses.BOUNDED_KEY : Guesses.WIDE_RANGE;
         }
-        return equal.isEmpty()
-                ? share
-                : share
-                        / sample.distinct(equal, among, arguments)
-                                .orElse(Math.max(CostModel.FILTER, Math.sqrt(among.cardinality() * sample.weight())));
+        return equal.isEmpty() ? share : share / distinct(equal, among);
+    }
+
+    private double distinct(List<Scalar> expressions, BitSet among) {
+        double rows = among.cardinality() * sample.weight();
+        SampledRows.Variety variety =
+                sample.variety(expressions, among, arguments).orElse(null);
+        if (variety == null) {
+            return Math.max(CostModel.FILTER, Math.sqrt(rows));
+        }
+        hasSkew |= variety.mostRows() > SKEW * (rows / variety.distinct() + sample.weight());
+        return variety.distinct();
+    }
+
+    /** Whether an average has stood for values of which some have far more rows. */
+    boolean hasSkew() {
+        return hasSkew;
     }
 
     private static boolean is(Scalar conjunct, ScalarFunctions function) {
@@ -133,10 +154,18 @@ final class TableEstimates {
                 match(conjunct).ifPresent(among::and);
             }
         }
-        if (!varying.isEmpty()) {
+        if (!varying.isEmpty() && varying.stream().noneMatch(this::isAlwaysRare)) {
             questions.add(new SampleQuestion(table, among, varying));
         }
         return rows;
+    }
+
+    /** Whether an equality keeps few rows whatever its value is, so that no execution has to count them. */
+    private boolean isAlwaysRare(Scalar conjunct) {
+        return is(conjunct, ScalarFunctions.EQUAL)
+                && sample.variety(List.of(subject(conjunct)), sample.all(), arguments)
+                        .filter(variety -> variety.mostRows() <= RARE_ROWS + sample.weight())
+                        .isPresent();
     }
 
     private Optional<BitSet> match(Scalar conjunct) {

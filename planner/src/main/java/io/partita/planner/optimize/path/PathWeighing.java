@@ -20,6 +20,7 @@ import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.optimize.estimate.Estimator;
 import io.partita.planner.optimize.estimate.Estimator.KeyRanges;
 import io.partita.planner.optimize.estimate.Guesses;
+import io.partita.planner.optimize.estimate.Latitude;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -132,6 +133,7 @@ final class PathWeighing {
         AccessTarget target = key.target();
         PredicateSplit split = PredicateSplit.ofRange(target, without(match.consumed()));
         boolean isUseful = range.width() > 0
+                || skipsMostRows(key, match)
                 || (order.presorted() > 0 && (target.covers(needed(split, order)) || request.rows() != null));
         if (!isUseful || (request.rules().wantsSegments() && range.reach() != Reach.EQUALITY)) {
             return Optional.empty();
@@ -148,6 +150,26 @@ final class PathWeighing {
                 read,
                 split,
                 order));
+    }
+
+    /** Whether IS NOT NULL leaves few entries of a key. Only statistics can tell. */
+    private boolean skipsMostRows(OrderedKey key, RangeMatcher.Match match) {
+        if (!match.range().excludesNull()
+                || key.columns().get(0).part().isRequired()
+                || estimator.latitude() != Latitude.FREE) {
+            return false;
+        }
+        estimator.noteChoice();
+        return estimator.hasSample(request.table())
+                && estimator
+                                        .of(
+                                                key.target(),
+                                                new KeyRanges(List.of(Set.of()), 1, false, 0),
+                                                List.copyOf(match.narrowing()),
+                                                List.of())
+                                        .qualifying()
+                                * CostModel.FILTER
+                        < 1;
     }
 
     CostedPath scan(AccessTarget target) {

@@ -49,14 +49,27 @@ public final class SingleTablePlanner {
         } else if (query.output() instanceof BoundQuery.Columns columns) {
             List<Scalar> outputs = columns.scalars();
             return columns.distinct()
-                    ? bounds.cut(new RowNode.Distinct(new RowNode.Project(items(outputs, RowBounds.NONE), outputs)))
-                    : new RowNode.Project(items(outputs, bounds), outputs);
+                    ? bounds.cut(new RowNode.Distinct(new RowNode.Project(
+                            items(outputs, RowBounds.NONE, itemsOfDistinct(outputs, bounds)), outputs)))
+                    : new RowNode.Project(items(outputs, bounds, bounds.read(taken)), outputs);
         }
-        return new RowNode.AllAttributes(items(List.of(new Scalar.WholeItem()), bounds), query.table());
+        return new RowNode.AllAttributes(
+                items(List.of(new Scalar.WholeItem()), bounds, bounds.read(taken)), query.table());
+    }
+
+    /** How many items hold the first distinct rows of an order. */
+    private @Nullable Long itemsOfDistinct(List<Scalar> outputs, RowBounds bounds) {
+        Long rows = bounds.read(taken);
+        return rows == null || query.order().isEmpty()
+                ? taken
+                : estimator
+                        .rowsOfValue(query.table(), query.conjuncts(), outputs)
+                        .map(each -> Math.round(each * rows))
+                        .orElse(taken);
     }
 
     /** The items in the order of the query, with the attributes that the outputs read. */
-    private RowNode items(List<Scalar> outputs, RowBounds bounds) {
+    private RowNode items(List<Scalar> outputs, RowBounds bounds, @Nullable Long wanted) {
         Map<Scalar, SortTerm> firstTerms = new LinkedHashMap<>();
         for (SortTerm term : query.order()) {
             firstTerms.putIfAbsent(term.value(), term);
@@ -67,7 +80,7 @@ public final class SingleTablePlanner {
         AccessChoice choice = choose(filtered()
                 .withOutput(AttributePaths.of(read))
                 .withOrder(terms, query.table(), estimator)
-                .withRows(bounds.read(taken)));
+                .withRows(wanted));
         return bounds.sortAndCut(
                 source.hints().items(choice, bounds.kept()),
                 terms,

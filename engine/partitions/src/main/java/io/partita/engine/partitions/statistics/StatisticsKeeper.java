@@ -89,7 +89,8 @@ final class StatisticsKeeper {
     }
 
     private TableState state(int id) {
-        return states.computeIfAbsent(id, absent -> new TableState());
+        TableState known = states.get(id);
+        return known != null ? known : states.computeIfAbsent(id, absent -> new TableState());
     }
 
     void count(WriteRequest write) {

@@ -59,11 +59,10 @@ final class QueryReader {
     private static @Nullable String instants(Branch branch) {
         List<KeySchema.KeyAttribute> sorts = branch.schema().sorts();
         int fixed = branch.sortPrefix().size();
-        return fixed < sorts.size()
-                        && (branch.table().hasOwnTimes()
-                                ? branch.table().holdsInstants(sorts.get(fixed).name())
-                                : branch.table().isTimestamp(sorts.get(fixed).name()))
-                ? sorts.get(fixed).name()
+        SqlTable table = branch.table();
+        String sort = fixed < sorts.size() ? sorts.get(fixed).name() : null;
+        return sort != null && table.isTimestamp(sort) && (!table.hasOwnTimes() || table.holdsInstants(sort))
+                ? sort
                 : null;
     }
 

@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.algebra.conversion;
 
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
@@ -35,6 +36,13 @@ sealed interface ConvertedRelation {
                     fields,
                     subqueries,
                     Stream.concat(implied.stream(), Stream.of(comparison)).toList());
+        }
+
+        /** Whether the joined tables imply one value of a field. */
+        boolean isFixed(Scalar field) {
+            return implied.stream()
+                    .anyMatch(each -> each.function() == ScalarFunctions.EQUAL
+                            && each.operands().get(0).equals(field));
         }
 
         /** The same for a lookup that gives these fields their values itself. */

@@ -5,6 +5,8 @@ import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SubqueryFunction;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Cardinality;
+import io.partita.planner.model.path.Reach;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowNode.SortTerm;
@@ -38,13 +40,12 @@ final class GroupConversion {
         ConvertedRelation read = part.withFields(read(keys, calls));
         ConvertedRelation.Rows first =
                 keys.isEmpty() && read instanceof ConvertedRelation.Leaf leaf ? leaves.first(leaf, calls) : null;
-        ConvertedRelation.Rows input = first == null ? leaves.rows(read) : first;
+        boolean needsAnyRow = calls.isEmpty() && keys.stream().allMatch(Scalar::isConstant);
+        ConvertedRelation.Rows input = first == null ? leaves.some(read, needsAnyRow ? Long.valueOf(1) : null) : first;
         double groups = keys.isEmpty() ? 1 : Math.max(1, input.rows() / RelationConversion.GROUP);
         return new ConvertedRelation.Rows(
                 new RowNode.Aggregate(
-                        calls.isEmpty() && keys.stream().allMatch(Scalar::isConstant)
-                                ? anyRow(input.node())
-                                : input.node(),
+                        needsAnyRow ? anyRow(input.node()) : input.node(),
                         keys,
                         sets(aggregate),
                         calls,
@@ -58,7 +59,10 @@ final class GroupConversion {
 
     /** EXISTS becomes a group without values, which the first row of a range decides. A limit would make a preview of a scan. */
     private static RowNode anyRow(RowNode rows) {
-        return rows instanceof RowNode.Access table && table.access().path() instanceof AccessPath.KeyRange
+        return rows instanceof RowNode.Access table
+                        && (table.access().path() instanceof AccessPath.KeyRange
+                                || (table.access().estimate().cardinality().source() != Cardinality.Source.SCHEMA
+                                        && table.access().path().reach() == Reach.EQUALITY))
                 ? new RowNode.Limit(rows, null, new Scalar.Constant(AttributeValue.of(1)))
                 : rows;
     }

@@ -13,8 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
@@ -28,7 +33,8 @@ final class ImpliedValues {
     private ImpliedValues() {}
 
     /** The parts of an inner join, with all that its conjuncts imply of them. */
-    static List<ConvertedRelation> among(List<ConvertedRelation> parts, List<RexNode> conjuncts, LeafAccess leaves) {
+    static List<ConvertedRelation> among(
+            List<ConvertedRelation> parts, List<RexNode> conjuncts, LeafAccess leaves, RelationConversion conversion) {
         record FieldOfPart(int part, int field) {}
         List<FieldOfPart> columns = IntStream.range(0, parts.size())
                 .boxed()
@@ -58,7 +64,28 @@ final class ImpliedValues {
                         });
             }
         }
+        Map<Integer, Map<Integer, Scalar.Call>> ofGroups = new TreeMap<>();
+        equal.forEach((from, partners) -> partners.forEach(to -> {
+            if (leaves.estimator().hasSamples()
+                    && all.get(from.part()) instanceof ConvertedRelation.Leaf source
+                    && all.get(to.part()) instanceof ConvertedRelation.Subtree groups
+                    && type(source, from.field()).isPresent()
+                    && type(source, from.field()).equals(type(groups.node(), to.field(), conversion))) {
+                equality(source, from.field(), leaves)
+                        .ifPresent(call -> ofGroups.computeIfAbsent(to.part(), absent -> new TreeMap<>())
+                                .put(to.field(), call));
+            }
+        }));
+        ofGroups.forEach((part, values) ->
+                all.set(part, narrowed((ConvertedRelation.Subtree) all.get(part), values, conversion)));
         return all;
+    }
+
+    /** The groups whose keys meet some comparisons. A lookup gives the keys their values itself, so the node stays. */
+    private static ConvertedRelation narrowed(
+            ConvertedRelation.Subtree groups, Map<Integer, Scalar.Call> comparisons, RelationConversion conversion) {
+        ConvertedRelation.Rows rows = conversion.rows(LookedUpSubtrees.where(groups.node(), comparisons));
+        return rows.units() < groups.rows().units() ? new ConvertedRelation.Subtree(groups.node(), rows) : groups;
     }
 
     /** The side of an outer join whose rows count only as partners, with what the other side implies of it. */
@@ -106,6 +133,18 @@ final class ImpliedValues {
                         .filter(column -> column.origin() != Column.Origin.SAMPLED)
                         .map(column -> column.type().stored())
                 : Optional.empty();
+    }
+
+    /** The same for a key of the groups of one table, which is what IN and EXISTS become. */
+    private static Optional<AttributeType> type(RelNode node, int field, RelationConversion conversion) {
+        if (OrderedJoins.isTable(node)) {
+            return conversion.visit(node) instanceof ConvertedRelation.Leaf leaf ? type(leaf, field) : Optional.empty();
+        } else if (node instanceof Project project && project.getProjects().get(field) instanceof RexInputRef column) {
+            return type(project.getInput(), column.getIndex(), conversion);
+        } else if (node instanceof Aggregate groups && field < groups.getGroupCount()) {
+            return type(groups.getInput(), groups.getGroupSet().nth(field), conversion);
+        }
+        return node instanceof Filter filter ? type(filter.getInput(), field, conversion) : Optional.empty();
     }
 
     private static Optional<Scalar.Call> equality(ConvertedRelation.Leaf leaf, int field, LeafAccess leaves) {

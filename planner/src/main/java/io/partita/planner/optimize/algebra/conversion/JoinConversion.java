@@ -74,7 +74,7 @@ final class JoinConversion {
             ConvertedRelation sought,
             JoinCondition condition,
             boolean keepsOrder) {
-        TableLookups.Way lookup = kind == JoinKind.FULL ? null : lookup(there, sought, condition);
+        TableLookups.Way lookup = kind == JoinKind.FULL ? null : lookup(there, sought, condition, keepsOrder);
         if (lookup == null) {
             return null;
         }
@@ -102,9 +102,9 @@ final class JoinConversion {
     }
 
     private TableLookups.@Nullable Way lookup(
-            ConvertedRelation.Rows there, ConvertedRelation sought, JoinCondition condition) {
+            ConvertedRelation.Rows there, ConvertedRelation sought, JoinCondition condition, boolean keepsOrder) {
         if (sought instanceof ConvertedRelation.Leaf leaf) {
-            return new TableLookups(leaves, subtrees).find(there, leaf, condition);
+            return new TableLookups(leaves, subtrees).find(there, leaf, condition, keepsOrder);
         }
         return sought instanceof ConvertedRelation.Subtree subtree ? lookup(subtree, condition) : null;
     }

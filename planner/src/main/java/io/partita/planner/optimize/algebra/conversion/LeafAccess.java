@@ -57,10 +57,10 @@ public final class LeafAccess {
     /** Beyond its first items, a scan runs in parallel and near the data. */
     private static final double SHORT_SCAN = 1_000;
 
-    private static final double SCANNED_ITEMS_OF_A_LOOKUP = 25;
+    private static final double SCANNED_ITEMS_OF_A_LOOKUP = 18;
 
     /** An item that qualifies also has to be decoded and joined. */
-    private static final double SCANNED_ROWS_OF_A_LOOKUP = 6;
+    private static final double SCANNED_ROWS_OF_A_LOOKUP = 5;
 
     private final Estimator estimator;
     private final SessionOptions options;
@@ -111,6 +111,20 @@ public final class LeafAccess {
             return held.rows(read(held.leaf(), choose(held.leaf(), List.of())));
         }
         return read(leaf, choice);
+    }
+
+    /** The rows of a part, of which so many are taken in any order; null for all. */
+    ConvertedRelation.Rows some(ConvertedRelation part, @Nullable Long taken) {
+        if (taken != null
+                && !estimator.isPlain()
+                && part instanceof ConvertedRelation.Leaf leaf
+                && leaf.subqueries().isEmpty()) {
+            AccessChoice choice = choose(leaf, List.of(), List.of(), taken);
+            if (choice.path().reach() == Reach.EQUALITY) {
+                return rows(leaf, choice);
+            }
+        }
+        return rows(part);
     }
 
     /** A subquery that is executed for each outer row reads a table again only where equalities or an order keep that short. */

@@ -13,9 +13,11 @@ import io.partita.planner.optimize.algebra.rule.Rewrites;
 import io.partita.planner.optimize.estimate.Estimator;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rex.RexBuilder;
@@ -76,7 +78,15 @@ public final class LookedUpSubtrees {
     }
 
     private Optional<ConvertedRelation.Rows> planned(RelNode node, List<Integer> columns) {
-        RelNode tree = Rewrites.pushedDown(LogicalFilter.create(node, condition(node, columns)));
+        Map<Integer, Scalar.Call> lookups = new LinkedHashMap<>();
+        for (int column : columns) {
+            lookups.put(
+                    column,
+                    new Scalar.Call(
+                            ScalarFunctions.IN,
+                            List.of(new Scalar.Column(column), new Scalar.Argument(slot(lookups.size()), true))));
+        }
+        RelNode tree = where(node, lookups);
         LookedUpSubtrees inside = new LookedUpSubtrees(estimator, options, depth + 1, slots + columns.size());
         ConvertedRelation.Rows rows = new RelationConversion(LeafAccess.ofLookups(estimator, options), inside)
                 .rows(tree)
@@ -84,19 +94,20 @@ public final class LookedUpSubtrees {
         return isKeyed(rows.node()) ? Optional.of(rows) : Optional.empty();
     }
 
-    private RexNode condition(RelNode node, List<Integer> columns) {
+    /** A subtree with comparisons to constants near its tables. The column of each takes the place of its first operand. */
+    static RelNode where(RelNode node, Map<Integer, Scalar.Call> comparisons) {
         RexBuilder builder = node.getCluster().getRexBuilder();
         List<RexNode> conjuncts = new ArrayList<>();
-        for (int column : columns) {
-            Scalar values = new Scalar.Argument(slot(conjuncts.size()), true);
-            conjuncts.add(builder.makeCall(
-                    Types.TRUTH,
-                    ScalarOperator.of(ScalarFunctions.IN),
-                    List.of(
-                            builder.makeInputRef(node, column),
-                            builder.makeCall(Types.ANY, ScalarOperator.of(values), List.of()))));
-        }
-        return RexUtil.composeConjunction(builder, conjuncts);
+        comparisons.forEach((column, comparison) -> conjuncts.add(builder.makeCall(
+                Types.TRUTH,
+                ScalarOperator.of(comparison.function()),
+                Stream.<RexNode>concat(
+                                Stream.of(builder.makeInputRef(node, column)),
+                                comparison.operands().stream()
+                                        .skip(1)
+                                        .map(value -> builder.makeCall(Types.ANY, ScalarOperator.of(value), List.of())))
+                        .toList())));
+        return Rewrites.pushedDown(LogicalFilter.create(node, RexUtil.composeConjunction(builder, conjuncts)));
     }
 
     private boolean isKeyed(RowNode node) {

@@ -17,7 +17,9 @@ import io.partita.planner.optimize.algebra.node.WindowRel;
 import io.partita.planner.optimize.path.RowBounds;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -28,6 +30,7 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,9 @@ final class OrderedJoins {
 
     private boolean hasRuns;
 
+    /** Whether a limit takes the rows of joins in whatever order their first table has. */
+    private boolean takesAnyOrder;
+
     /** By how many of the terms the rows that were planned last are sorted. */
     private int presorted;
 
@@ -71,6 +77,7 @@ final class OrderedJoins {
      * @param terms over the columns of the node
      */
     LeafAccess.Ordered choose(RelNode node, List<SortTerm> terms, ConvertedRelation.Rows unsorted) {
+        takesAnyOrder = terms.isEmpty() && limit != null && leaves.estimator().hasSamples() && isJoinOfTables(node);
         ConvertedRelation.Rows rows = ordered(node, terms);
         return rows != null && first != null && isBetter(rows, first, unsorted)
                 ? new LeafAccess.Ordered(rows, presorted)
@@ -83,7 +90,9 @@ final class OrderedJoins {
         // Without a LIMIT the order pays only if the caller stops early, so it only replaces a plan that would be
         // refused.
         return (limit != null || LeafAccess.isRefused(unsorted))
-                && (hasRuns ? limit != null && 2 * rows.units() < unsorted.units() : rows.units() <= unsorted.units())
+                && (hasRuns || takesAnyOrder
+                        ? limit != null && 2 * rows.units() < unsorted.units()
+                        : rows.units() <= unsorted.units())
                 && (!isFiltered || tablesWithoutEquality(unsorted).containsAll(tablesWithoutEquality(firstTable)));
     }
 
@@ -101,7 +110,7 @@ final class OrderedJoins {
             return groups(aggregate, terms);
         } else if (node instanceof WindowRel window) {
             return window(window, terms);
-        } else if (terms.isEmpty() && (isTable(node) || node instanceof Join)) {
+        } else if (terms.isEmpty() && !takesAnyOrder && (isTable(node) || node instanceof Join)) {
             return null;
         } else if (isTable(node) && conversion.visit(node) instanceof ConvertedRelation.Leaf leaf) {
             return table(leaf, over(terms, leaf.fields()));
@@ -122,12 +131,22 @@ final class OrderedJoins {
         return null;
     }
 
-    private static boolean isTable(RelNode node) {
+    static boolean isTable(RelNode node) {
         return node instanceof ItemsRel
                 || ((node instanceof Project || node instanceof Filter) && isTable(node.getInput(0)));
     }
 
+    private static boolean isJoinOfTables(RelNode node) {
+        return isTable(node)
+                || ((node instanceof Project || node instanceof Join)
+                        && node.getInputs().stream().allMatch(OrderedJoins::isJoinOfTables));
+    }
+
     private ConvertedRelation.@Nullable Rows table(ConvertedRelation.Leaf leaf, List<SortTerm> terms) {
+        if (takesAnyOrder) {
+            first = isFiltered ? null : leaves.some(leaf, limit);
+            return first;
+        }
         double perRow = (isFiltered ? FILTER : 1) * (isGrouped ? leaves.rowsOfRun(leaf, terms) : 1);
         LeafAccess.Ordered ordered =
                 leaves.orderedByValue(leaf, List.of(), terms, limit == null ? null : (long) Math.ceil(limit * perRow));
@@ -155,8 +174,9 @@ final class OrderedJoins {
         return input == null ? null : new GroupConversion(leaves).convert(aggregate, input, order);
     }
 
-    private ConvertedRelation.@Nullable Rows window(WindowRel window, List<SortTerm> terms) {
-        List<Scalar> columns = ConvertedRelation.columns(width(window.getInput()));
+    private ConvertedRelation.@Nullable Rows window(WindowRel window, List<SortTerm> wanted) {
+        List<Scalar> columns = firstOfEqualColumns(window);
+        List<SortTerm> terms = over(wanted, columns);
         List<SortTerm> order = new ArrayList<>();
         for (Scalar key : RexTranslation.toScalars(window.partition(), columns)) {
             order.add(terms.stream()
@@ -164,7 +184,11 @@ final class OrderedJoins {
                     .findFirst()
                     .orElse(new SortTerm(key, true, false)));
         }
-        order.addAll(WindowConversion.order(window, columns));
+        for (SortTerm term : WindowConversion.order(window, columns)) {
+            if (order.stream().noneMatch(earlier -> earlier.value().equals(term.value()))) {
+                order.add(term);
+            }
+        }
         int kept = !terms.isEmpty()
                         && terms.get(0).ascending()
                         && WindowConversion.rises(window, terms.get(0).value())
@@ -177,8 +201,23 @@ final class OrderedJoins {
         ConvertedRelation.Rows rows = input == null ? null : WindowConversion.convert(window, input, true);
         boolean endsEarly = rows != null
                 && (!window.partition().isEmpty()
-                        || ((RowNode.Window) rows.node()).calls().stream().allMatch(WindowCall::looksOnlyBack));
+                        || ((RowNode.Window) rows.node()).calls().stream().allMatch(WindowCall::needsAtMostNextRow));
         return endsEarly ? rows : null;
+    }
+
+    /** For each column of a window, the first one with the same value. DISTINCT ON repeats a value for each of its uses. */
+    private static List<Scalar> firstOfEqualColumns(WindowRel window) {
+        List<Scalar> columns = ConvertedRelation.columns(width(window));
+        if (window.getInput() instanceof Project project) {
+            Map<RexNode, Scalar> firsts = new HashMap<>();
+            for (int i = 0; i < width(project); i++) {
+                RexNode value = project.getProjects().get(i);
+                if (RexUtil.isDeterministic(value)) {
+                    columns.set(i, firsts.merge(value, columns.get(i), (earlier, later) -> earlier));
+                }
+            }
+        }
+        return columns;
     }
 
     /** The rows of a node in the whole of an order, if a key gives its beginning. */
@@ -201,13 +240,21 @@ final class OrderedJoins {
         List<RelNode> inputs = new ArrayList<>();
         List<RexNode> conjuncts = new ArrayList<>();
         RelationConversion.gather(join, inputs, conjuncts, 0);
+        List<ConvertedRelation> tables = inputs.stream().allMatch(OrderedJoins::isTable)
+                ? ImpliedValues.among(inputs.stream().map(conversion::visit).toList(), conjuncts, leaves, conversion)
+                : List.of();
         int offset = 0;
         for (int leading = 0; leading < inputs.size(); leading++) {
             List<SortTerm> own = within(terms, offset, inputs.get(leading));
-            if (!own.isEmpty()) {
+            if (takesAnyOrder
+                    ? inputs.stream().skip(leading + 1L).noneMatch(OrderedJoins::mayKeepFew)
+                    : !own.isEmpty()) {
                 RelNode input = inputs.remove(leading);
                 isFiltered |= inputs.stream().anyMatch(OrderedJoins::mayKeepFew);
-                ConvertedRelation.Rows rows = ordered(input, own);
+                ConvertedRelation.Rows rows =
+                        !tables.isEmpty() && tables.get(leading) instanceof ConvertedRelation.Leaf leaf
+                                ? table(leaf, over(own, leaf.fields()))
+                                : ordered(input, own);
                 if (rows == null) {
                     return null;
                 }

@@ -72,7 +72,7 @@ public final class RelationConversion {
 
     /** The plan for a caller that takes at most so many rows; null for all. */
     public Converted convert(RelNode root, @Nullable Long taken) {
-        ConvertedRelation.Rows rows = leaves.rows(visit(root, taken));
+        ConvertedRelation.Rows rows = leaves.some(visit(root, taken), taken);
         return new Converted(new RowNode.Project(rows.node(), rows.fields()), rows.rows(), rows.units());
     }
 
@@ -215,7 +215,7 @@ public final class RelationConversion {
             gather(join, inputs, conjuncts, 0);
             List<ConvertedRelation> parts = new ArrayList<>();
             inputs.forEach(input -> parts.add(side(input)));
-            return new JoinOrder(ImpliedValues.among(parts, conjuncts, leaves), conjuncts, joins, leaves).best();
+            return new JoinOrder(ImpliedValues.among(parts, conjuncts, leaves, this), conjuncts, joins, leaves).best();
         }
         JoinKind kind = JoinKind.valueOf(join.getJoinType().name());
         return joins.convert(kind, side(join.getLeft()), side(join.getRight()), JoinCondition.of(join));

@@ -37,7 +37,7 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
 
     /** Returns null if no key follows a condition of the join. */
     @Nullable
-    Way find(ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition) {
+    Way find(ConvertedRelation.Rows outer, ConvertedRelation.Leaf leaf, JoinCondition condition, boolean keepsOrder) {
         if (leaf.items().source().hints().access().only() != null) {
             // Rows that a key finds belong to segment 0, so estimates would decide which segment has a row.
             return null;
@@ -65,17 +65,35 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
                                                 > bounded.choice().estimate().items() + SAVED_ITEMS)))) {
             best = bounded;
         }
+        if (best == null
+                && keepsOrder
+                && !equalities.isEmpty()
+                && leaves.estimator().hasSamples()
+                && isOneRow(leaves.rows(own))) {
+            // Constants give the whole key. Each batch reads that row again, so that the order stays.
+            best = new BoundPath(leaves.choose(own, List.of()), equalities);
+        }
         if (best == null) {
             return null;
         }
         ConvertedRelation.Rows rows = leaves.read(own, best.choice());
+        double partners = best.choice().estimate().rows();
+        double units = rows.units();
+        if (leaves.estimator().hasSamples()
+                && best.followed().stream()
+                        .allMatch(each -> leaf.isFixed(each.operands().get(0)))) {
+            // The values are known, and may be far from average ones.
+            ConvertedRelation.Rows known = leaves.rows(leaf);
+            partners = Math.max(partners, known.rows());
+            units = Math.max(units, known.units());
+        }
         return new Way(
                 new RowNode.Compute(rows.node(), leaf.fields()),
                 best.followed().stream()
                         .flatMap(each -> each.operands().stream().skip(1))
                         .toList(),
-                rows.units(),
-                best.choice().estimate().rows(),
+                units,
+                partners,
                 !equalities.containsAll(best.followed()));
     }
 

@@ -71,6 +71,28 @@ class ChosenPlansTest {
             1 | SELECT no FROM notes WHERE tenant = 1 AND ticket >= 3 ORDER BY ticket, no LIMIT 1 FOR UPDATE
             """;
 
+    private static final String VISITS = """
+            CREATE TABLE visits (id INT PRIMARY KEY, tenant INT NOT NULL, ticket INT NOT NULL, day DATE NOT NULL, closed INT)
+            CREATE INDEX ON visits (tenant, ticket, id)
+            CREATE INDEX ON visits (tenant, day)
+            CREATE INDEX ON visits (closed)
+            INSERT INTO visits SELECT g, 1, CASE WHEN g > 400 THEN 1 ELSE g END, DATE '2026-01-01' + CAST(FLOOR(g / 4) AS INT), \
+            CASE WHEN MOD(g, 400) = 0 THEN g END FROM GENERATE_SERIES(1, 900) g
+            """;
+    private static final String OF_VISITS = """
+            400 800 | SELECT id FROM visits WHERE tenant = 1 AND closed IS NOT NULL ORDER BY id
+            2 | SELECT COUNT(*) FROM visits WHERE closed IS NOT NULL
+            1 | SELECT 1 WHERE EXISTS (SELECT 1 FROM tickets WHERE state = 'done')
+            2026-01-01 2026-01-02 | SELECT DISTINCT day FROM visits WHERE tenant = 1 ORDER BY day LIMIT 2
+            3 4 | SELECT COUNT(*) FROM visits WHERE tenant = 1 GROUP BY day ORDER BY day LIMIT 2
+            2 2 | SELECT DISTINCT ON (ticket) no FROM notes WHERE tenant = 1 ORDER BY ticket, no DESC LIMIT 2
+            2 3 4 | SELECT LEAD(id) OVER (ORDER BY id) FROM visits ORDER BY id LIMIT 3
+            900 2 | SELECT (SELECT MAX(v.id) FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id) FROM tickets k WHERE tenant = 1 AND id < 3 ORDER BY id
+            1 2 | SELECT id FROM tickets k WHERE tenant = 1 AND id < 3 AND EXISTS (SELECT 1 FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id) ORDER BY id
+            900 899 | SELECT v.id FROM tickets k JOIN visits v ON v.tenant = k.tenant AND v.ticket = k.id WHERE k.tenant = 1 AND k.id = 1 ORDER BY v.id DESC LIMIT 2
+            1 2 3 | SELECT id FROM tickets k WHERE tenant = 1 AND EXISTS (SELECT 1 FROM visits v WHERE v.tenant = k.tenant AND v.ticket = k.id AND v.day = DATE '2026-01-01') ORDER BY id
+            1 1 | SELECT n.tenant FROM tickets k JOIN notes n ON n.tenant = k.tenant AND n.ticket = k.id WHERE k.tenant = 1 LIMIT 2
+            """;
     private static final Pattern UNITS = Pattern.compile("\"CapacityUnits\":([0-9.]+)");
 
     private static void check(Client client, String cases) throws SQLException {
@@ -94,6 +116,16 @@ class ChosenPlansTest {
             client.script(
                     "BEGIN\nINSERT INTO tickets VALUES (2, 1, 1, 'new', 'new')\nINSERT INTO notes VALUES (2, 1, 1, 1)");
             check(client, BY_SCHEMA + BY_STATISTICS);
+        }
+    }
+
+    @Test
+    void withDatesNullsAndOneCommonParent() throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:").script(SCHEMA + ROWS + VISITS)) {
+            check(client, OF_VISITS);
+            assertThat(client.run("SELECT LEAD(id) OVER (ORDER BY id) - id FROM visits ORDER BY id LIMIT 120"))
+                    .hasSize(120)
+                    .containsOnly("1");
         }
     }
 

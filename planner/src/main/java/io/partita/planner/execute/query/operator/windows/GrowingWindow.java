@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The window functions of one sorted partition, where none of them looks ahead. It computes them for the first rows, and again for twice as many
+ * The window functions of one sorted partition, where none of them looks further ahead than one row. It computes them for the first rows, and again for twice as many
  * whenever those are used up. So a limit ends the read, and all rows take twice the work at most.
  */
 public final class GrowingWindow implements Cursor<Row> {
