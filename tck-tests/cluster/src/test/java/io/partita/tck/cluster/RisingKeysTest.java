@@ -13,6 +13,8 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.statistics.StatisticsRequest;
+import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.cluster.administration.SplitPolicy;
@@ -55,6 +57,7 @@ class RisingKeysTest {
             for (int first = 0; first < IDS; first += BATCH) {
                 write(store, first);
             }
+            TableStatistics early = store.statistics(new StatisticsRequest(TABLE, null, true));
             LocalNodes.awaitThat(
                     "there are more partitions than buckets",
                     () -> table(cluster).partitions().partitions().size() > KeySchema.BUCKETS + 3);
@@ -67,6 +70,11 @@ class RisingKeysTest {
                             + idsBySet(table, 0, IDS) + ", the newest " + idsBySet(table, IDS - BATCH, IDS));
             assertThat(idsBySet(table, 0, IDS)).hasSize(3);
             checkNewestFirst(store);
+            assertThat(early.rows())
+                    .as("rows that a sample has counted while partitions split")
+                    .isEqualTo(IDS);
+            assertThat(cluster.node(1).store().statistics(new StatisticsRequest(TABLE, null, false)))
+                    .isEqualTo(early);
         }
     }
 

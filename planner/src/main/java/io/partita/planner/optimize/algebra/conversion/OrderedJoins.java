@@ -90,7 +90,7 @@ final class OrderedJoins {
         // Without a LIMIT the order pays only if the caller stops early, so it only replaces a plan that would be
         // refused.
         return (limit != null || LeafAccess.isRefused(unsorted))
-                && (hasRuns || takesAnyOrder
+                && ((hasRuns || takesAnyOrder)
                         ? limit != null && 2 * rows.units() < unsorted.units()
                         : rows.units() <= unsorted.units())
                 && (!isFiltered || tablesWithoutEquality(unsorted).containsAll(tablesWithoutEquality(firstTable)));
