@@ -95,7 +95,7 @@ public final class DirectConnection implements AutoCloseable {
 
     /** The deadline of a statement that begins now. */
     public Execution.Deadline deadline() {
-        return connection.deadline(connection.settings().number(ConnectionProperty.QUERY_TIMEOUT));
+        return connection.deadline(connection.settings().queryTimeout());
     }
 
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)

@@ -191,7 +191,7 @@ final class SessionConnection extends TransactedConnection {
     private Map<String, String> shownSettings() {
         Map<String, String> shown = new HashMap<>();
         Duration lockTime = options.transactions().lockTimeout();
-        Duration statementTime = statementTimeout(settings.number(ConnectionProperty.QUERY_TIMEOUT));
+        Duration statementTime = statementTimeout(settings.queryTimeout());
         if (!lockTime.equals(TransactionOptions.DEFAULT.lockTimeout())) {
             shown.put(Setting.LOCK_TIMEOUT, TimeoutText.of(lockTime));
         }
@@ -252,9 +252,8 @@ final class SessionConnection extends TransactedConnection {
         requireOpen();
         String text = Quoting.requireText(sql);
         try {
-            return remembered(within(
-                    settings.number(ConnectionProperty.QUERY_TIMEOUT),
-                    () -> new SessionPreparedStatement(this, text, kind, keys)));
+            return remembered(
+                    within(settings.queryTimeout(), () -> new SessionPreparedStatement(this, text, kind, keys)));
         } catch (SQLException failure) {
             throw failed(failure);
         }

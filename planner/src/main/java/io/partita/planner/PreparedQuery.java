@@ -263,7 +263,7 @@ public final class PreparedQuery {
                     "other clients altered the table before each attempt of the statement, which has changed nothing; try again, or raise lockTimeout",
                     refusal);
         }
-        Plan plan = compiled.plan() instanceof Plan.Explaining explaining ? explaining.plan() : compiled.plan();
+        Plan plan = executed(compiled.plan());
         if (plan instanceof Plan.Writing writing) {
             engine.catalog().invalidate(writing.write().table().name());
         }
@@ -283,14 +283,14 @@ public final class PreparedQuery {
             Execution execution,
             PlanExecutor executor) {
         PlanVariants variants = statement.variants();
-        if (variants == null) {
-            return run(statement, parameters, execution, executor);
-        }
         Arguments arguments = arguments(statement, parameters, execution);
+        if (variants == null) {
+            return run(statement, parameters, arguments, execution, executor);
+        }
         Plan best = execution.apply(() -> suited(statement, arguments, executor));
         long effects = execution.effects();
         try {
-            return run(statement.withPlan(best), parameters, execution, executor);
+            return run(statement.withPlan(best), parameters, arguments, execution, executor);
         } catch (QueryException failure) {
             boolean mayBeOfPlan = failure.isDenial()
                     || failure.code() == QueryErrorCode.SCAN_REFUSED
@@ -302,7 +302,7 @@ public final class PreparedQuery {
             if (paths(plain, arguments).equals(paths(best, arguments))) {
                 throw failure;
             }
-            Outcome outcome = run(statement.withPlan(plain), parameters, execution, executor);
+            Outcome outcome = run(statement.withPlan(plain), parameters, arguments, execution, executor);
             if (failure.isDenial()) {
                 variants.keepPlain();
             }
@@ -310,18 +310,22 @@ public final class PreparedQuery {
         }
     }
 
+    private static Plan executed(Plan plan) {
+        return plan instanceof Plan.Explaining explaining ? explaining.plan() : plan;
+    }
+
     private List<String> paths(Plan plan, Arguments arguments) {
-        Plan executed = plan instanceof Plan.Explaining explaining ? explaining.plan() : plan;
-        return Forecast.of(executed, arguments, options, SqlTable::description).costs().stream()
+        return Forecast.of(executed(plan), arguments, options, SqlTable::description).costs().stream()
                 .map(cost -> PathText.describe(cost.access().path()))
                 .toList();
     }
 
     /** The plan for the values of an execution. */
     private Plan suited(CompiledStatement statement, Arguments arguments, PlanExecutor executor) {
-        Plan executed = statement.plan() instanceof Plan.Explaining explaining ? explaining.plan() : statement.plan();
-        boolean isStrong =
-                options.consistentReads() || executor.isInTransaction() || !(executed instanceof Plan.Reading);
+
+        boolean isStrong = options.consistentReads()
+                || executor.isInTransaction()
+                || !(executed(statement.plan()) instanceof Plan.Reading);
         return statement.variants() == null
                 ? statement.plan()
                 : withReturned(statement.variants().choose(text, arguments, isStrong));
@@ -330,12 +334,13 @@ public final class PreparedQuery {
     private Outcome run(
             CompiledStatement statement,
             List<@Nullable AttributeValue> parameters,
+            Arguments arguments,
             Execution execution,
             PlanExecutor executor) {
         DefinitionCheck check = watchDefinitions(execution);
         try {
             return checked(statement, List.of(parameters), execution, executor)
-                    .execute(statement.plan(), arguments(statement, parameters, execution), execution);
+                    .execute(statement.plan(), arguments, execution);
         } finally {
             check.keepPlan();
         }
@@ -385,7 +390,7 @@ public final class PreparedQuery {
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         setClock(execution, null);
-        if (current().variants() != null) {
+        if (current().variants() != null && !isSentTogether()) {
             return oneByOne(parameters, each -> execute(each, execution, engine.executor()));
         }
         List<BatchResult> results = new ArrayList<>(executeEach(parameters, execution, engine.executor()));
@@ -426,7 +431,7 @@ public final class PreparedQuery {
     public List<BatchResult> executeEach(
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
         enter(transaction, execution);
-        if (plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write())) {
+        if (isSentTogether()) {
             return transaction.execute(
                     text,
                     isInsert(),
@@ -435,6 +440,10 @@ public final class PreparedQuery {
                             executeEach(parameters, execution, engine.executor().in(transaction, store)));
         }
         return oneByOne(parameters, each -> execute(each, execution, transaction));
+    }
+
+    private boolean isSentTogether() {
+        return plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write());
     }
 
     private static List<BatchResult> oneByOne(

@@ -37,6 +37,7 @@ public final class ConnectionSettings {
 
     private final TypeMapping typeMapping;
     private final @Nullable ZoneId timeZone;
+    private final long queryTimeout;
 
     private ConnectionSettings(Map<ConnectionProperty, String> values) {
         this.values = values;
@@ -49,6 +50,7 @@ public final class ConnectionSettings {
                 dialect);
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
+        this.queryTimeout = number(ConnectionProperty.QUERY_TIMEOUT);
     }
 
     public Dialect dialect() {
@@ -82,6 +84,11 @@ public final class ConnectionSettings {
     /** The value of a property whose values are true and false. */
     public boolean is(ConnectionProperty property) {
         return Boolean.parseBoolean(text(property));
+    }
+
+    /** In seconds, or 0 for none. */
+    public long queryTimeout() {
+        return queryTimeout;
     }
 
     public TypeMapping typeMapping() {

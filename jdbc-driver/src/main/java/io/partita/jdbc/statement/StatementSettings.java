@@ -28,7 +28,7 @@ public abstract class StatementSettings implements Statement, SelfWrapper {
     public StatementSettings(ConnectionSettings settings, ResultKind resultKind) {
         this.resultKind = resultKind;
         fetchSize = (int) settings.number(ConnectionProperty.FETCH_SIZE);
-        timeoutSeconds = settings.number(ConnectionProperty.QUERY_TIMEOUT);
+        timeoutSeconds = settings.queryTimeout();
     }
 
     /**

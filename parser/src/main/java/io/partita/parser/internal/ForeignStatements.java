@@ -35,7 +35,7 @@ final class ForeignStatements {
                     "COMMENT ON (SCHEMA|EXTENSION|INDEX|CONSTRAINT \\S+ ON DOMAIN(?! IS )|SEQUENCE|VIEW|DATABASE|TYPE|DOMAIN) .*",
                     "CREATE SCHEMA( IF NOT EXISTS)? \"?PUBLIC\"? ",
                     // The grammar has ANALYZE of whole tables, without options.
-                    "ANALYZE (?!SELECT |(\\S+ (, \\S+ )*)?$).*",
+                    "ANALYZE (?!SELECT |(\\S+ (, \\S+ )*(, )?)?$).*",
                     "(VACUUM|REINDEX|CLUSTER|CHECKPOINT|CREATE STATISTICS) (?!SELECT ).*",
                     "ALTER (TABLE|INDEX)( ONLY)? \\S+ RESET \\(( (FILLFACTOR|AUTOVACUUM_\\w+) [,)])+ ",
                     "LOCK TABLES \\S+ WRITE ",

@@ -303,6 +303,14 @@ final class CatalogCache {
         }
     }
 
+    long versionAfterRead() {
+        if (!watch.isInProcess()) {
+            return version();
+        }
+        catchUp();
+        return version.get();
+    }
+
     long version() {
         catchUp();
         long now = clock.millis();

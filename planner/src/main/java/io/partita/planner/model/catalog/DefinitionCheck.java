@@ -15,11 +15,14 @@ public final class DefinitionCheck implements Execution.ReadCheck {
     private final SqlCatalog catalog;
     private final UsedDefinitions definitions;
     private final boolean isOfWrite;
-    private volatile long checkedVersion;
-    private volatile @Nullable Object checkedSnapshot;
+
+    /** A worker that sees an earlier value of these two only checks again. */
+    private long checkedVersion;
+
+    private @Nullable Object checkedSnapshot;
 
     /** Until its first answer, a statement gives way to any change, because a server reports changes only in its answers. */
-    private volatile boolean canStartAgain = true;
+    private volatile boolean keepsPlan;
 
     /** @param version the version of the catalog for which the plan was made */
     public DefinitionCheck(SqlCatalog catalog, UsedDefinitions definitions, long version, boolean isOfWrite) {
@@ -31,7 +34,9 @@ public final class DefinitionCheck implements Execution.ReadCheck {
 
     /** From now on, only a change of the rows fails the statement. */
     public void keepPlan() {
-        canStartAgain = false;
+        if (!keepsPlan) {
+            keepsPlan = true;
+        }
     }
 
     @Override
@@ -41,9 +46,9 @@ public final class DefinitionCheck implements Execution.ReadCheck {
         } else if (isOfWrite) {
             definitions.checkVersions();
         }
-        long version = catalog.version();
+        long version = catalog.versionAfterRead();
         if (version != checkedVersion) {
-            Optional<String> changed = canStartAgain ? definitions.findChanged() : definitions.findRewritten();
+            Optional<String> changed = keepsPlan ? definitions.findRewritten() : definitions.findChanged();
             if (changed.isPresent()) {
                 throw QueryException.of(
                         QueryErrorCode.TRANSACTION_CONFLICT,

@@ -516,4 +516,9 @@ public final class SqlCatalog {
             return failure.code() != ErrorCode.ACCESS_DENIED;
         }
     }
+
+    /** As {@link #version}, but it spares the look at the clock where the engine reports every change. */
+    long versionAfterRead() {
+        return cache.versionAfterRead();
+    }
 }

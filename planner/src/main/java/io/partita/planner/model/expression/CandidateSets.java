@@ -24,8 +24,8 @@ public final class CandidateSets {
 
     private final int maxSets;
 
-    /** Threads may overwrite each other's additions, which are then made again. */
-    private volatile List<Known> known = List.of();
+    /** The list is immutable. Threads may overwrite each other's additions, which are then made again. */
+    private List<Known> known = List.of();
 
     private record Known(List<Scalar> operands, @Nullable Set<AttributeValue> candidates) {}
 
@@ -134,7 +134,7 @@ public final class CandidateSets {
         }
         List<Known> after = new ArrayList<>(before);
         after.add(new Known(operands, candidates));
-        known = after;
+        known = List.copyOf(after);
         return candidates;
     }
 

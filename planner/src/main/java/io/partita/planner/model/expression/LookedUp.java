@@ -104,7 +104,8 @@ public enum LookedUp implements ScalarFunction {
                 : new Scalar.Call(mirrored, List.of(operands.get(1), operands.get(0)));
     }
 
-    private static @Nullable ScalarFunctions mirrored(ScalarFunction function) {
+    /** The comparison that holds with its operands exchanged, or null for a function that no key can serve. */
+    public static @Nullable ScalarFunctions mirrored(ScalarFunction function) {
         if (!(function instanceof ScalarFunctions operator)) {
             return null;
         }

@@ -1,7 +1,7 @@
 package io.partita.planner.model.path;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The keys that lists of values for each of their attributes stand for. */
 public final class Combinations {
@@ -11,11 +11,16 @@ public final class Combinations {
     public static <T> List<List<T>> of(List<List<T>> choices) {
         List<List<T>> ways = List.of(List.of());
         for (List<T> choice : choices) {
-            ways = ways.stream()
-                    .flatMap(way -> choice.stream()
-                            .map(next ->
-                                    Stream.concat(way.stream(), Stream.of(next)).toList()))
-                    .toList();
+            List<List<T>> longer = new ArrayList<>(ways.size() * choice.size());
+            for (List<T> way : ways) {
+                for (T next : choice) {
+                    List<T> extended = new ArrayList<>(way.size() + 1);
+                    extended.addAll(way);
+                    extended.add(next);
+                    longer.add(extended);
+                }
+            }
+            ways = longer;
         }
         return ways;
     }

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -164,13 +166,7 @@ public final class PredicateSimplifier {
         if (!left.isConstant() || right.isConstant()) {
             return call;
         }
-        ScalarFunctions turned = switch (function) {
-            case LESS -> ScalarFunctions.GREATER;
-            case LESS_OR_EQUAL -> ScalarFunctions.GREATER_OR_EQUAL;
-            case GREATER -> ScalarFunctions.LESS;
-            case GREATER_OR_EQUAL -> ScalarFunctions.LESS_OR_EQUAL;
-            default -> function;
-        };
+        ScalarFunctions turned = Objects.requireNonNullElse(LookedUp.mirrored(function), function);
         return new Scalar.Call(turned, List.of(right, left));
     }
 

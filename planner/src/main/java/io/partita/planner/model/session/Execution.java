@@ -50,9 +50,9 @@ public final class Execution extends CallLimit {
     private @Nullable DrawnNumbers drawn;
     private @Nullable Set<Warning> warned;
     private volatile @Nullable StatementClock clock;
-    private volatile ReadCheck readCheck = ReadCheck.NONE;
+    private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
-    private volatile Consumer<Progress> listener = progress -> {};
+    private Consumer<Progress> listener = progress -> {};
 
     /**
      * @param maxRows rows to return at most; 0 for all

@@ -15,7 +15,16 @@ import org.jspecify.annotations.Nullable;
 final class ProjectionApplication {
     private static final @Nullable KnownShape[] SHAPES = new KnownShape[256];
 
-    private record KnownShape(List<Path> paths, ItemShape shape) {}
+    private record KnownShape(List<Path> paths, ItemShape shape) {
+        /** Both lists have only top-level paths, so their names decide. */
+        boolean isOf(List<Path> others) {
+            boolean isSame = others.size() == paths.size();
+            for (int i = 0; isSame && i < paths.size(); i++) {
+                isSame = paths.get(i).attribute().equals(others.get(i).attribute());
+            }
+            return isSame;
+        }
+    }
 
     private ProjectionApplication() {}
 
@@ -92,11 +101,11 @@ final class ProjectionApplication {
         }
         int slot = (hash ^ (hash >>> 16)) & (SHAPES.length - 1);
         KnownShape first = SHAPES[slot];
-        if (first != null && first.paths.equals(paths)) {
+        if (first != null && first.isOf(paths)) {
             return first.shape;
         }
         KnownShape second = SHAPES[slot ^ 1];
-        if (second != null && second.paths.equals(paths)) {
+        if (second != null && second.isOf(paths)) {
             return second.shape;
         }
         ItemShape shape =

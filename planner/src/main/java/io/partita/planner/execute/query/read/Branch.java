@@ -167,14 +167,18 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
             for (Scalar value : range.further()) {
                 choices.add(candidates(schema.attributes().get(choices.size() + 1), value, arguments));
             }
-            if (choices.contains(List.of())) {
+
+            double count = partitions.size() * Combinations.count(choices);
+            if (count == 0) {
                 return List.of();
             }
-            requireFew(partitions.size() * Combinations.count(choices), table);
-            List<KeyCondition> keys = new ArrayList<>();
+            requireFew(count, table);
+            List<KeyCondition> keys = new ArrayList<>((int) count);
             for (List<AttributeValue> further : Combinations.of(choices)) {
                 for (AttributeValue partition : partitions) {
-                    sorts.forEach(sort -> keys.add(new KeyCondition(partition, further, sort)));
+                    for (SortCondition sort : sorts) {
+                        keys.add(new KeyCondition(partition, further, sort));
+                    }
                 }
             }
             return keys;
@@ -182,10 +186,11 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
 
         /** The values that a scalar stands for and that an item can have in this attribute. */
         private List<AttributeValue> candidates(KeyAttribute attribute, Scalar scalar, Arguments arguments) {
-            List<AttributeValue> candidates = new ArrayList<>();
+            List<AttributeValue> candidates = new ArrayList<>(1);
+            boolean isTableKey = isTableKey(attribute);
             for (AttributeValue value : values(scalar, arguments)) {
-                boolean fits = isTableKey(attribute) || KeyValues.fits(attribute, value);
-                AttributeValue candidate = takesAny(attribute)
+                boolean fits = isTableKey || KeyValues.fits(attribute, value);
+                AttributeValue candidate = !isTableKey && takesAny(attribute)
                         ? (value.type() == attribute.type() ? value : null)
                         : fits
                                 ? KeyValues.candidate(attribute, KeyValidation.MAX_PARTITION_KEY_BYTES, scalar, value)
@@ -219,7 +224,8 @@ record Branch(SqlTable table, @Nullable IndexDefinition index, KeyCondition key,
          * there were no index: it just does not match.
          */
         private boolean isTableKey(KeyAttribute attribute) {
-            return table.description().definition().key().attributes().contains(attribute);
+            KeySchema key = table.definition().key();
+            return key.partitions().contains(attribute) || key.sorts().contains(attribute);
         }
 
         /** Whether an entry may have an empty or a long value in this attribute. */

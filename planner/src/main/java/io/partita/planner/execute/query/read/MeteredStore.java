@@ -43,7 +43,7 @@ public final class MeteredStore {
     private final @Nullable ReadGate gate;
     private final ReadState state;
     private final AtomicLong evaluated = new AtomicLong();
-    private final AtomicLong passed = new AtomicLong();
+    private final AtomicLong discarded = new AtomicLong();
 
     /**
      * The store for an execution.
@@ -239,12 +239,14 @@ public final class MeteredStore {
 
     /** Those of them that have passed the filter. */
     long itemsReturned() {
-        return passed.get();
+        return evaluated.get() - discarded.get();
     }
 
     private Page tallied(Page page) {
         evaluated.addAndGet(page.scannedCount());
-        passed.addAndGet(page.count());
+        if (page.count() != page.scannedCount()) {
+            discarded.addAndGet((long) page.scannedCount() - page.count());
+        }
         tally(page.consumed(), page.scannedCount(), page.count());
         return page;
     }

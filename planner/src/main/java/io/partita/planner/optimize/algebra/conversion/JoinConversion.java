@@ -51,6 +51,10 @@ final class JoinConversion {
                 kind == JoinKind.FULL ? right : ImpliedValues.ofPartners(left, right, condition, leaves);
         // A lookup knows how many partners a row has.
         Double rows = ahead != null && leaves.estimator().hasSamples() ? ahead.rows() : null;
+        if (ahead == null && kind == JoinKind.INNER && right instanceof ConvertedRelation.Leaf leaf) {
+            Double each = new TableLookups(leaves, subtrees).partners(leaf, condition);
+            rows = each == null ? null : Math.max(1, leftRows.rows() * each);
+        }
         ConvertedRelation.Rows hashed = hashed(kind, leftRows, leaves.rows(partners), condition, rows);
         return ahead != null && ahead.units() <= hashed.units() ? ahead : hashed;
     }
@@ -147,7 +151,9 @@ final class JoinConversion {
             ConvertedRelation.Rows right,
             JoinCondition condition,
             @Nullable Double expected) {
-        boolean swaps = (kind == JoinKind.INNER || kind == JoinKind.FULL) && right.rows() > 2 * left.rows();
+        // Guesses have to differ more than samples before the order of the text gives way.
+        double margin = expected == null ? 2 : 1.25;
+        boolean swaps = (kind == JoinKind.INNER || kind == JoinKind.FULL) && right.rows() > margin * left.rows();
         return swaps
                 ? turned(
                         held(kind, right, left, condition.swapped(left.fields().size()), expected),

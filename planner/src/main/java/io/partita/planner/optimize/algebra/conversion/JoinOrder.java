@@ -161,12 +161,26 @@ final class JoinOrder {
             for (int i : state == null ? List.<Integer>of() : candidates(state)) {
                 State joined = join(state, i);
                 State known = best[members | 1 << i];
-                if (known == null || joined.cost() < known.cost()) {
-                    best[members | 1 << i] = joined;
-                }
+                best[members | 1 << i] = known == null ? joined : cheaper(known, joined);
             }
         }
         return Objects.requireNonNull(best[all - 1]);
+    }
+
+    /** Both orders give the same rows. Each estimate assumes that every value has partners, so the lower one is kept. */
+    private State cheaper(State known, State other) {
+        State best = other.cost() < known.cost() ? other : known;
+        if (!leaves.estimator().hasSamples()) {
+            return best;
+        }
+        double fewer = Math.min(
+                leaves.rows(known.rows()).rows(), leaves.rows(other.rows()).rows());
+        ConvertedRelation.Rows rows = leaves.rows(best.rows());
+        return new State(
+                best.members(),
+                new ConvertedRelation.Rows(rows.node(), rows.fields(), fewer, rows.units()),
+                best.columns(),
+                best.cost());
     }
 
     private State greedy() {

@@ -230,7 +230,7 @@ final class OrderedJoins {
         }
         leaves.estimator().noteChoice();
         return new ConvertedRelation.Rows(
-                new RowBounds(null, null).sortAndCut(rows.node(), over(order, rows.fields()), presorted),
+                RowBounds.NONE.sortAndCut(rows.node(), over(order, rows.fields()), presorted),
                 rows.fields(),
                 rows.rows(),
                 rows.units());

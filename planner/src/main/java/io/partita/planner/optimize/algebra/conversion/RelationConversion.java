@@ -163,12 +163,12 @@ public final class RelationConversion {
 
     /** A bound on the numbers of rows ends their read as a limit does. */
     private ConvertedRelation.Rows upToRank(WindowRel window, Filter filter, ConvertedRelation.Rows all) {
-        Scalar end = WindowConversion.end(window, RexTranslation.toScalar(filter.getCondition(), all.fields()))
+        Scalar.Call end = WindowConversion.end(window, RexTranslation.toScalar(filter.getCondition(), all.fields()))
                 .orElse(null);
         if (end == null) {
             return all;
         }
-        Long limit = new RowBounds(null, end).read();
+        Long limit = new RowBounds(null, end.operands().get(1)).read();
         ConvertedRelation.Rows first = new OrderedJoins(this, leaves, joins, limit)
                 .choose(window, List.of(), all)
                 .rows();

@@ -42,13 +42,7 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
             // Rows that a key finds belong to segment 0, so estimates would decide which segment has a row.
             return null;
         }
-        List<Scalar.Call> equalities = condition.equalities().stream()
-                .filter(each -> !each.nullsMatch())
-                .map(each -> new Scalar.Call(
-                        ScalarFunctions.EQUAL,
-                        List.of(leaf.fields().get(each.right()), new Scalar.Column(each.left()))))
-                .filter(each -> !SubqueryFunction.isIn(each) && !each.isVolatile())
-                .toList();
+        List<Scalar.Call> equalities = equalities(leaf, condition);
         ConvertedRelation.Leaf own = leaf.withoutImplied(
                 equalities.stream().map(each -> each.operands().get(0)).toList());
         BoundPath best = path(own, equalities);
@@ -95,6 +89,30 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
                 units,
                 partners,
                 !equalities.containsAll(best.followed()));
+    }
+
+    /** How many partners a row has in a table, whether or not a key finds them; null if no sample tells. */
+    @Nullable
+    Double partners(ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        List<Scalar.Call> equalities = equalities(leaf, condition);
+        if (equalities.isEmpty()
+                || !leaves.estimator().hasSample(leaf.items().source().table())) {
+            return null;
+        }
+        List<Scalar> conjuncts = IntStream.range(0, equalities.size())
+                .mapToObj(i -> conjunct(equalities.get(i), i))
+                .toList();
+        return leaves.choose(leaf, conjuncts).estimate().rows();
+    }
+
+    private static List<Scalar.Call> equalities(ConvertedRelation.Leaf leaf, JoinCondition condition) {
+        return condition.equalities().stream()
+                .filter(each -> !each.nullsMatch())
+                .map(each -> new Scalar.Call(
+                        ScalarFunctions.EQUAL,
+                        List.of(leaf.fields().get(each.right()), new Scalar.Column(each.left()))))
+                .filter(each -> !SubqueryFunction.isIn(each) && !each.isVolatile())
+                .toList();
     }
 
     private static boolean isOneRow(ConvertedRelation.Rows outer) {

@@ -68,7 +68,7 @@ final class WindowConversion {
     }
 
     /** The upper bound that a predicate puts on such a column, as a condition. */
-    static Optional<Scalar> end(WindowRel window, Scalar predicate) {
+    static Optional<Scalar.Call> end(WindowRel window, Scalar predicate) {
         return PredicateSimplifier.conjunctsOf(predicate).stream()
                 .filter(Scalar.Call.class::isInstance)
                 .map(each -> LookedUp.againstValues((Scalar.Call) each, Scalar::isConstant))
@@ -77,8 +77,10 @@ final class WindowConversion {
                         && each.function() != ScalarFunctions.GREATER
                         && each.function() != ScalarFunctions.GREATER_OR_EQUAL)
                 .findFirst()
-                .map(each -> ScalarFunctions.LESS_OR_EQUAL.of(
-                        each.operands().get(0),
-                        each.operands().get(each.operands().size() - 1)));
+                .map(each -> new Scalar.Call(
+                        ScalarFunctions.LESS_OR_EQUAL,
+                        List.of(
+                                each.operands().get(0),
+                                each.operands().get(each.operands().size() - 1))));
     }
 }
