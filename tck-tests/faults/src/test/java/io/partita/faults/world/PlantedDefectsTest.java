@@ -49,7 +49,7 @@ final class PlantedDefectsTest {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
                 planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),
-                planted(new DroppedChange(), 70, Focus.NONE, WRONG_INDEX),
+                planted(new DroppedChange(), 80, Focus.NONE, WRONG_INDEX),
                 planted(new DroppedAtSplit(), 158, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
