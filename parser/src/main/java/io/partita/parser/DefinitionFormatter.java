@@ -195,7 +195,7 @@ final class DefinitionFormatter {
     void createIndex(CreateIndex create) {
         sql.add("CREATE ").addIf(create.unique(), "UNIQUE ");
         kind(create.index().kind());
-        sql.add("INDEX ").addIf(create.ifNotExists(), "IF NOT EXISTS ");
+        sql.add("INDEX ").addIf(create.concurrently(), "CONCURRENTLY ").addIf(create.ifNotExists(), "IF NOT EXISTS ");
         create.index().name().ifPresent(name -> sql.name(name).add(" "));
         sql.add("ON ").name(create.table());
         body(create.index());

@@ -365,7 +365,7 @@ final class RandomStatements {
                         List.of(),
                         dice.list(0, 2, this::option),
                         NONE);
-            case 2 -> new CreateIndex(dice.chance(30), dice.chance(30), dice.name(), index(), NONE);
+            case 2 -> new CreateIndex(dice.chance(30), dice.chance(30), dice.chance(30), dice.name(), index(), NONE);
             case 3 ->
                 dice.chance(15)
                         ? new Statement.Comment(

@@ -15,6 +15,7 @@ import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.inspect.explain.PlanExplanation;
 import io.partita.planner.execute.inspect.forecast.Forecast;
 import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.catalog.DefinitionCheck;
 import io.partita.planner.model.catalog.SqlTable;
@@ -179,11 +180,31 @@ public final class PreparedQuery {
                 SqlTable unused = execution.apply(() -> engine.catalog().fresh(table));
             }
         }
-        return transaction.execute(
-                text,
-                isInsert(),
-                execution.options().transactions(),
-                store -> execute(parameters, execution, engine.executor().in(transaction, store)));
+        return asStatementOf(transaction, execution, executor -> execute(parameters, execution, executor));
+    }
+
+    /** A write may have waited for the lock of a definition. It is then taken back and planned again, so that the commit does not fail. */
+    private <T> T asStatementOf(Transaction transaction, Execution execution, Function<PlanExecutor, T> statement) {
+        while (true) {
+            Savepoint before = transaction.save();
+            T result = transaction.execute(
+                    text,
+                    isInsert(),
+                    execution.options().transactions(),
+                    store -> statement.apply(engine.executor().in(transaction, store)));
+            if (!writesRows(compiled.plan())
+                    || engine.catalog().version() == catalogVersion
+                    || !compiled.definitions().outdateWrites()) {
+                return result;
+            }
+            if (result instanceof Outcome.Rows rows) {
+                rows.cursor().close();
+            }
+            transaction.restore(before);
+            transaction.forgetIdleTables();
+            execution.checkRunning();
+            compiled = replanned(compiled, execution);
+        }
     }
 
     private void enter(Transaction transaction, Execution execution) {
@@ -432,12 +453,7 @@ public final class PreparedQuery {
             List<List<@Nullable AttributeValue>> parameters, Execution execution, Transaction transaction) {
         enter(transaction, execution);
         if (isSentTogether()) {
-            return transaction.execute(
-                    text,
-                    isInsert(),
-                    execution.options().transactions(),
-                    store ->
-                            executeEach(parameters, execution, engine.executor().in(transaction, store)));
+            return asStatementOf(transaction, execution, executor -> executeEach(parameters, execution, executor));
         }
         return oneByOne(parameters, each -> execute(each, execution, transaction));
     }

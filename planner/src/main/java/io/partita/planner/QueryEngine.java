@@ -10,6 +10,7 @@ import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.KindredSchemaStore;
 import io.partita.planner.execute.access.PatientStore;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.write.OutdatedPlans;
@@ -26,6 +27,7 @@ import io.partita.planner.model.catalog.TableUpkeep;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.RowIds;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -93,7 +95,7 @@ public final class QueryEngine implements AutoCloseable {
         this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock, nanoTime));
         this.compiler = new StatementCompiler(catalog);
         this.transactions = new Transactions(
-                store,
+                new KindredSchemaStore(store, catalog, false),
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock, timer),
                 () -> UUID.randomUUID().toString(),
@@ -134,7 +136,8 @@ public final class QueryEngine implements AutoCloseable {
     public void send(Commit commit, SessionOptions options) {
         try {
             commit.send(
-                    PatientStore.forCommit(store, pause, options), new Contention(pause, Execution.of(options))::pause);
+                    PatientStore.forCommit(forCommit(), pause, options),
+                    new Contention(pause, Execution.of(options))::pause);
         } catch (QueryException failure) {
             if (!OutdatedPlans.isRefusal(failure)) {
                 throw failure;
@@ -152,7 +155,11 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Asks what became of a commit, as {@link Commit#resolve} says. */
     public Resolution resolve(Commit commit) {
-        return commit.resolve(store);
+        return commit.resolve(forCommit());
+    }
+
+    private ItemStore forCommit() {
+        return new KindredSchemaStore(store, catalog, true);
     }
 
     /** The same for a commit that another process has sent, as {@link ItemStore#settle} says. */
@@ -219,8 +226,8 @@ public final class QueryEngine implements AutoCloseable {
         }
 
         @Override
-        public void settle(String table, boolean writes, SessionOptions options) {
-            executor.settle(table, writes, options);
+        public void settle(String table, TableIntent intent, SessionOptions options) {
+            executor.settle(table, intent, options);
         }
 
         @Override

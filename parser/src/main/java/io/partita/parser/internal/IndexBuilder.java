@@ -42,6 +42,7 @@ final class IndexBuilder {
         Token kind = ((TerminalNode) context.getChild(unique ? 1 : 0)).getSymbol();
         return new CreateIndex(
                 unique,
+                context.CONCURRENTLY() != null,
                 context.ifNotExists() != null,
                 builders.names().name(context.table),
                 index(kind, context.name, context.indexBody(), context.where(), context),

@@ -536,7 +536,13 @@ public sealed interface Statement extends Node {
         RESTRICT
     }
 
-    record CreateIndex(boolean unique, boolean ifNotExists, Identifier table, IndexDeclaration index, Position position)
+    record CreateIndex(
+            boolean unique,
+            boolean concurrently,
+            boolean ifNotExists,
+            Identifier table,
+            IndexDeclaration index,
+            Position position)
             implements Statement {}
 
     record DropIndex(boolean ifExists, Identifier index, Optional<Identifier> table, Position position)

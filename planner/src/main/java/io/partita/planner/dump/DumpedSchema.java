@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -37,7 +38,7 @@ record DumpedSchema(
         catalog.invalidateAll();
         List<SqlTable> tables = catalog.tableNames().stream()
                 .filter(name -> !SystemTable.contains(name))
-                .map(name -> requireReadable(catalog.settled(catalog.table(name), false, options)))
+                .map(name -> requireReadable(catalog.settled(catalog.table(name), TableIntent.READ, options)))
                 .toList();
         DumpedSequences sequences = new DumpedSequences(catalog.sequences().all(), tables);
         List<String> before = new ArrayList<>();

@@ -51,6 +51,7 @@ import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.execute.write.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.TableUpkeep;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -63,6 +64,7 @@ import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Returned;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
@@ -180,6 +182,7 @@ public final class PlanExecutor {
                             catalog,
                             clock,
                             context,
+                            transactions::newLocks,
                             definitions,
                             filling -> new QueriedItems(
                                     allRows(filling.query(), context(arguments, execution, true)),
@@ -285,7 +288,7 @@ public final class PlanExecutor {
     }
 
     private TableChanges changes(Execution execution) {
-        return new TableChanges(catalog, clock, upkeep(execution));
+        return new TableChanges(catalog, clock, upkeep(execution), transactions::newLocks);
     }
 
     /** The same for one table, which is adopted first if it has just been restored. */
@@ -300,9 +303,9 @@ public final class PlanExecutor {
     }
 
     /** Does what {@link TableUpkeep#settle} says. */
-    public void settle(String table, boolean writes, SessionOptions options) {
+    public void settle(String table, TableIntent intent, SessionOptions options) {
         translating(() -> {
-            changesOf(table, Execution.of(options)).settle(table, writes);
+            changesOf(table, Execution.of(options)).settle(table, intent);
             return table;
         });
     }
@@ -438,6 +441,11 @@ public final class PlanExecutor {
     private void beginWrite(WritePlan write, Execution execution) {
         if (transaction != null) {
             transaction.beginWrite(execution);
+            if (execution.options().has(Meaning.PATIENT_DEFINITIONS)
+                    && !execution.options().transactions().locksWrites()
+                    && catalog.isOnCurrentEngine()) {
+                transaction.announce(write.table().name(), execution);
+            }
             if (transaction.readsEarlierState(true)) {
                 transaction.checkColumns(new AccessPath.Target(write.table(), null), catalog, execution);
             }

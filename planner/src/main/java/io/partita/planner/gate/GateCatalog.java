@@ -18,6 +18,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -116,6 +117,7 @@ final class GateCatalog {
     private static boolean changesRows(SqlTable table) {
         PendingChange change = table.rules().change();
         return change != null
+                && change.holdsUp(TableIntent.WRITE)
                 && (change.steps().addedIndexes().isEmpty()
                         || !change.steps()
                                 .equals(change.steps()
@@ -168,7 +170,7 @@ final class GateCatalog {
                 catalog.disownIfGuardsAreLost(table);
             }
             if (catalog.hasTable(table.name())) {
-                catalog.settled(catalog.table(table.name()), true, SessionOptions.DEFAULT);
+                catalog.settled(catalog.table(table.name()), TableIntent.WRITE, SessionOptions.DEFAULT);
             }
         } catch (QueryException failure) {
             if (failure.code() == QueryErrorCode.LOCK_NOT_AVAILABLE) {

@@ -32,8 +32,14 @@ public interface OrderedStore extends OrderedReads, AutoCloseable {
         commit(batch);
     }
 
-    /** Durably marks the store as one that releases before 0.4.0 refuse. The caller does so before its first ordered key. */
-    default void raiseFormat() {}
+    /** What earlier releases would misread, from the oldest on. */
+    enum Format {
+        ORDERED_KEYS,
+        CONVERSIONS
+    }
+
+    /** Durably marks the store as one that earlier releases refuse. The caller does so before it first stores such data. */
+    default void raiseFormat(Format format) {}
 
     /** About how many bytes a range takes; cheap, and not exact. */
     long approximateBytes(byte[] from, byte[] to);

@@ -212,7 +212,7 @@ class ItemEncodingTest {
 
     @Test
     void anotherVersionIsNotRead() {
-        assertThatThrownBy(() -> ItemEncoding.decode(new byte[] {3, 0, 0, 0}))
-                .hasMessage("A stored item is damaged: its version is 3, and this program reads only versions 1 and 2");
+        assertThatThrownBy(() -> ItemEncoding.decode(new byte[] {4, 0, 0, 0}))
+                .hasMessage("A stored item is damaged: its version is 4, and this program reads only versions 1 to 3");
     }
 }

@@ -10,6 +10,7 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.limit.PlanningWork;
@@ -122,12 +123,14 @@ public record Binding(
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
     public Named named(Identifier name) {
         Named named = catalog.named(name);
-        return named instanceof SqlTable table ? checked(catalog.settled(table, false, options)) : named;
+        return named instanceof SqlTable table ? checked(catalog.settled(table, TableIntent.READ, options)) : named;
     }
 
     /** The same for a statement that writes a table. */
     public SqlTable table(Identifier name) {
-        return checked(catalog.settled(catalog.table(name), true, options).writable(name.position()));
+        catalog.endAbandonedChange(catalog.table(name), options);
+        return checked(
+                catalog.settled(catalog.table(name), TableIntent.WRITE, options).writable(name.position()));
     }
 
     /** The table, after a warning if its schema record cannot be read. */

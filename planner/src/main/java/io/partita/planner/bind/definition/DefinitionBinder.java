@@ -15,6 +15,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -51,7 +52,7 @@ public final class DefinitionBinder {
 
     /** A table as the store has it now, after any change that it is under. */
     static SqlTable current(Binding binding, SqlTable table) {
-        return binding.catalog().settled(binding.catalog().fresh(table), true, binding.options());
+        return binding.catalog().settled(binding.catalog().fresh(table), TableIntent.DEFINE, binding.options());
     }
 
     /**
@@ -216,7 +217,7 @@ public final class DefinitionBinder {
     /** The table that has this name in another case, or null. The store itself refuses the same case. */
     private @Nullable String collidingTable(Identifier name) {
         Named existing = names.colliding(name);
-        if (existing instanceof SqlTable table && table.isUnsettled(false)) {
+        if (existing instanceof SqlTable table && table.isUnsettled(TableIntent.READ)) {
             catalog.settle(table.name(), binding.options());
             existing = names.colliding(name);
         }
@@ -230,7 +231,7 @@ public final class DefinitionBinder {
     }
 
     private String tableName(Identifier table) {
-        SqlTable found = catalog.settled(catalog.table(table), false, binding.options());
+        SqlTable found = catalog.settled(catalog.table(table), TableIntent.READ, binding.options());
         found.schemaWarning().ifPresent(text -> warnings.accept(new Warning(SqlTable.UNREADABLE_SCHEMA, text)));
         return found.name();
     }

@@ -260,7 +260,8 @@ final class DraftResult {
                 followers,
                 draft.newSequence,
                 draft.indexCapacity,
-                switches);
+                switches,
+                draft.isConcurrent);
         return draft.around(change);
     }
 

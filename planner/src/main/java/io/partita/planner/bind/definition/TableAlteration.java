@@ -108,6 +108,7 @@ final class TableAlteration {
     }
 
     Plan.Defining bind(Statement.CreateIndex create) {
+        draft.isConcurrent = create.concurrently();
         if (!create.ifNotExists()
                 || (create.index().name().flatMap(indexes::find).isEmpty()
                         && create.index().name().map(idleIndexes::find).isEmpty())) {

@@ -97,6 +97,9 @@ final class TableDraft {
     @Nullable
     Sequence newSequence;
 
+    /** Whether the statement says CONCURRENTLY. */
+    boolean isConcurrent;
+
     private int lastId;
     private @Nullable Boolean keepsRules;
 

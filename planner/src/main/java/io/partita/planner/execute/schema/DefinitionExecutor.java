@@ -8,6 +8,7 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.execute.schema.view.ViewSuccession;
 import io.partita.planner.execute.write.RowSource;
+import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -21,6 +22,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Executes definitions, and lets the catalog know. */
@@ -45,6 +47,7 @@ public final class DefinitionExecutor {
             SqlCatalog catalog,
             InstantSource clock,
             ReadContext context,
+            Supplier<TransactionLocks> owners,
             StoredTexts texts,
             Function<Plan.Filling, RowSource> queries) {
         this.texts = texts;
@@ -53,7 +56,7 @@ public final class DefinitionExecutor {
         this.store = context.store();
         this.catalog = catalog;
         this.clock = clock;
-        this.changes = new TableChanges(catalog, clock, context);
+        this.changes = new TableChanges(catalog, clock, context, owners);
         this.lifecycle = new TableLifecycle(context, catalog, changes);
         this.queries = queries;
         this.regions = new OtherRegions(store, catalog, context.execution());
@@ -69,6 +72,8 @@ public final class DefinitionExecutor {
             }
         } catch (StoreException failure) {
             throw QueryException.of(failure);
+        } finally {
+            changes.releaseLocks();
         }
     }
 

@@ -11,11 +11,13 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.statistics.StatisticsCache;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +34,9 @@ final class CatalogCache {
     /** This long before descriptions expire, a catalog that is in use asks for them in the background. */
     private static final long LEAD_MILLIS = REFRESH_MILLIS / 3;
 
+    /** Each heartbeat of a change is a version, so this lasts a transaction for ten minutes. */
+    private static final int EARLIER_SCHEMAS = 256;
+
     private final ItemStore store;
     private final CatalogWatch watch;
     private final InstantSource clock;
@@ -47,6 +52,10 @@ final class CatalogCache {
     private final Map<String, TimeToLive> timesToLive = new ConcurrentHashMap<>();
     private final Map<String, CallerRights> rights = new ConcurrentHashMap<>();
     private final AtomicLong version = new AtomicLong();
+
+    /** The tables as they were described lately, the latest last. Guarded by this. */
+    private final Map<Long, SqlTable> bySchemaVersion = new LinkedHashMap<>(16, 0.75f, true);
+
     private volatile long refreshAt;
 
     /** The descriptions that have expired. They show whether samples still hold, and serve while the store gives no new ones. */
@@ -151,7 +160,7 @@ final class CatalogCache {
         if (table != null || SystemTable.isCompanion(name) || SystemTable.contains(name) || !hasSuccessor(name)) {
             return table;
         }
-        upkeep.settle(name, false, SessionOptions.DEFAULT);
+        upkeep.settle(name, TableIntent.READ, SessionOptions.DEFAULT);
         return describe(name);
     }
 
@@ -176,7 +185,7 @@ final class CatalogCache {
                 forget(views::forget);
             }
             if (table.mayLackRecord() && hasSuccessor(name)) {
-                upkeep.settle(name, false, SessionOptions.DEFAULT);
+                upkeep.settle(name, TableIntent.READ, SessionOptions.DEFAULT);
                 return of(store.describeTable(name));
             }
             SqlTable replaced = keep(table, state);
@@ -209,7 +218,15 @@ final class CatalogCache {
 
     private synchronized @Nullable SqlTable keep(SqlTable table, Object state) {
         states.put(table.name(), state);
+        bySchemaVersion.put(table.description().schemaStatus().version(), table);
+        if (bySchemaVersion.size() > tables.size() + EARLIER_SCHEMAS) {
+            bySchemaVersion.remove(bySchemaVersion.keySet().iterator().next());
+        }
         return tables.put(table.name(), table);
+    }
+
+    synchronized @Nullable SqlTable ofSchemaVersion(long schemaVersion) {
+        return bySchemaVersion.get(schemaVersion);
     }
 
     CatalogWatch watch() {

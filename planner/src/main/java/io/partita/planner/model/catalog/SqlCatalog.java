@@ -21,6 +21,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -162,15 +163,15 @@ public final class SqlCatalog {
      *
      * @throws QueryException LOCK_NOT_AVAILABLE after the lock time-out
      */
-    public SqlTable settled(SqlTable table, boolean writes, SessionOptions options) {
+    public SqlTable settled(SqlTable table, TableIntent intent, SessionOptions options) {
         SqlTable now = table;
-        while (now.isUnsettled(writes)) {
+        while (now.isUnsettled(intent)) {
             Long schema = now.description().schemaStatus().version();
             if (schema.equals(unadopted.get(now.name()))) {
                 return now;
             }
             try {
-                upkeep.settle(table.name(), writes, options);
+                upkeep.settle(table.name(), intent, options);
             } catch (QueryException failure) {
                 if (!now.lacksOnlyAdoption() || !failure.isDenial()) {
                     throw failure;
@@ -185,7 +186,7 @@ public final class SqlCatalog {
 
     /** Waits for the change that hides the rows of a table. The table may be gone afterwards. */
     public void settle(String table, SessionOptions options) {
-        upkeep.settle(table, false, options);
+        upkeep.settle(table, TableIntent.READ, options);
         invalidate(table);
     }
 
@@ -520,5 +521,23 @@ public final class SqlCatalog {
     /** As {@link #version}, but it spares the look at the clock where the engine reports every change. */
     long versionAfterRead() {
         return cache.versionAfterRead();
+    }
+
+    /** No writer waits for a change that admits it, and so none would notice that its owner has died. Each new plan of a write looks instead. */
+    public void endAbandonedChange(SqlTable table, SessionOptions options) {
+        if (table.rules().change() != null && !table.isUnsettled(TableIntent.WRITE)) {
+            try {
+                upkeep.settle(table.name(), TableIntent.WRITE, options);
+            } catch (QueryException failure) {
+                if (!failure.isDenial()) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    /** The table as it was described with a version of its schema, or null if that was too long ago. */
+    public @Nullable SqlTable ofSchemaVersion(long version) {
+        return cache.ofSchemaVersion(version);
     }
 }

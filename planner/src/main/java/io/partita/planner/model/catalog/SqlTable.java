@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -92,11 +93,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     }
 
     /** Whether a statement has to wait for a change, or for new guards. */
-    public boolean isUnsettled(boolean writes) {
+    public boolean isUnsettled(TableIntent intent) {
         PendingChange change = rules().change();
-        return (change != null && (writes || change.steps().hidesRows()))
+        return (change != null && change.holdsUp(intent))
                 || isFilling()
-                || (writes && (rules().lackGuards(description.created()) || awaitsAdoption()));
+                || (intent != TableIntent.READ && (rules().lackGuards(description.created()) || awaitsAdoption()));
     }
 
     /** Whether it was restored, and has yet to get its own sequences or its place among its relatives. */

@@ -2,6 +2,7 @@ package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.lease.Leases;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.UUID;
@@ -16,7 +17,7 @@ public interface TableUpkeep {
         }
 
         @Override
-        public void settle(String table, boolean writes, SessionOptions options) {}
+        public void settle(String table, TableIntent intent, SessionOptions options) {}
 
         @Override
         public Leases<String> leases() {
@@ -41,7 +42,7 @@ public interface TableUpkeep {
      *
      * @throws io.partita.planner.model.error.QueryException LOCK_NOT_AVAILABLE after the lock time-out
      */
-    void settle(String table, boolean writes, SessionOptions options);
+    void settle(String table, TableIntent intent, SessionOptions options);
 
     Leases<String> leases();
 

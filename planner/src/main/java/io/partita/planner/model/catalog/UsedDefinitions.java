@@ -89,6 +89,20 @@ public final class UsedDefinitions {
                 .or(() -> find(types, type -> !type.equals(catalog.types().find(exactly(type.name())))));
     }
 
+    /** Whether the commit would refuse what the plan writes. */
+    public boolean outdateWrites() {
+        return find(
+                        tables,
+                        table -> !(catalog.exactly(table.name()) instanceof SqlTable now)
+                                || (now.description().schemaStatus().version()
+                                                != table.description()
+                                                        .schemaStatus()
+                                                        .version()
+                                        && SchemaKinship.newColumns(table.description(), now.description())
+                                                .isEmpty()))
+                .isPresent();
+    }
+
     /** Returns the name of a table whose rows the plan would misread. */
     Optional<String> findRewritten() {
         return find(tables, table -> !keepsRows(table, catalog.cache().find(table.name())));

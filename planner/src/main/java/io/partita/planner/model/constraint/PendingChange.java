@@ -12,10 +12,25 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the client that is working on it
  * @param renewed the heartbeat of the owner, which rises with each renewal, or {@link #RELEASED}
+ * @param reserved the attributes that other clients may not store meanwhile, or null if they may not write at all. Drivers of 0.4.0 wait in both cases
  */
-public record PendingChange(String owner, long renewed, Steps steps) {
+public record PendingChange(
+        String owner, long renewed, Steps steps, @Nullable List<String> reserved) {
     /** The heartbeat of a change that any client may take over at once. */
     public static final long RELEASED = 0;
+
+    /** A change that holds up all writers. */
+    public PendingChange(String owner, long renewed, Steps steps) {
+        this(owner, renewed, steps, null);
+    }
+
+    public boolean holdsUp(TableIntent intent) {
+        return switch (intent) {
+            case READ -> steps.hidesRows();
+            case WRITE -> reserved == null;
+            case DEFINE -> true;
+        };
+    }
 
     /**
      * The steps, in the order in which they are taken.
@@ -66,6 +81,13 @@ public record PendingChange(String owner, long renewed, Steps steps) {
                     discarded, schema);
         }
 
+        /** Steps that tell other tables of renamed columns. */
+        public static Steps following(List<Follower> followers, TableSchema schema) {
+            return new Steps(
+                    true, false, List.of(), List.of(), Map.of(), List.of(), List.of(), false, followers, false,
+                    List.of(), schema);
+        }
+
         /** Steps that empty a table and its guard table. */
         public static Steps truncating(TableSchema schema) {
             return new Steps(
@@ -74,13 +96,22 @@ public record PendingChange(String owner, long renewed, Steps steps) {
         }
 
         public Steps withoutStaged() {
+            return withRows(fills, removed);
+        }
+
+        /** What remains when the rows have their new values. */
+        public Steps withoutRows() {
+            return withRows(Map.of(), List.of());
+        }
+
+        private Steps withRows(Map<String, AttributeValue> filling, List<String> removing) {
             return new Steps(
                     hidesRows,
                     truncates,
                     droppedIndexes,
                     List.of(),
-                    fills,
-                    removed,
+                    filling,
+                    removing,
                     addedIndexes,
                     announces,
                     followers,

@@ -13,6 +13,7 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.parser.syntax.ConstraintClause.Action;
 import io.partita.planner.model.constraint.PendingChange.Follower;
@@ -120,12 +121,13 @@ final class RulesEncoding {
                     .put("guardsOwner", rules.guards().owner());
         }
         if (rules.change() != null) {
-            members.put(
-                    "change",
-                    AttributeValue.of(encode(rules.change().steps())
-                            .put("owner", rules.change().owner())
-                            .put("renewed", rules.change().renewed())
-                            .entries));
+            Members change = encode(rules.change().steps())
+                    .put("owner", rules.change().owner())
+                    .put("renewed", rules.change().renewed());
+            if (rules.change().reserved() != null) {
+                change.put(TableSchema.RESERVED, rules.change().reserved());
+            }
+            members.put("change", AttributeValue.of(change.entries));
         }
         return members.entries;
     }
@@ -243,18 +245,22 @@ final class RulesEncoding {
                 map.documents("packed").stream()
                         .collect(Collectors.toMap(
                                 key -> key.text("attribute"),
-                                key -> new PackedKey(texts(key, "parts"), optional(key, "condition")),
+                                key -> new PackedKey(key.texts("parts"), optional(key, "condition")),
                                 (first, second) -> first)),
-                texts(map, "stamped"),
+                map.texts("stamped"),
                 declarations(map),
-                texts(map, "sequences"),
-                texts(map, "referrers"),
+                map.texts("sequences"),
+                map.texts("referrers"),
                 map.integer("lastId"),
                 map.has("newerChild") ? VERSION : FIRST_VERSION,
                 map.has("guards") ? new TableRules.GuardTable(map.text("guards"), map.number("guardsOwner")) : null,
                 change == null
                         ? null
-                        : new PendingChange(change.text("owner"), change.number("renewed"), steps(change)));
+                        : new PendingChange(
+                                change.text("owner"),
+                                change.number("renewed"),
+                                steps(change),
+                                change.has(TableSchema.RESERVED) ? change.texts(TableSchema.RESERVED) : null));
     }
 
     private static TableConstraint constraint(StoredMap map) {
@@ -266,7 +272,7 @@ final class RulesEncoding {
                         name,
                         isEnforced,
                         map.integer("id"),
-                        texts(map, "parts"),
+                        map.texts("parts"),
                         optional(map, "condition"),
                         map.flag("index"),
                         map.has("nullsAreEqual"),
@@ -277,9 +283,9 @@ final class RulesEncoding {
                         name,
                         isEnforced,
                         map.integer("id"),
-                        texts(map, "columns"),
+                        map.texts("columns"),
                         map.text("parent"),
-                        texts(map, "referenced"),
+                        map.texts("referenced"),
                         Action.valueOf(map.text("onDelete")),
                         Action.valueOf(map.text("onUpdate")),
                         map.has("matchesFull"),
@@ -296,10 +302,10 @@ final class RulesEncoding {
         return new Steps(
                 map.flag("hidesRows"),
                 map.flag("truncates"),
-                texts(map, "droppedIndexes"),
-                texts(map, "staged"),
+                map.texts("droppedIndexes"),
+                map.texts("staged"),
                 map.document("fills").entries(),
-                texts(map, "removed"),
+                map.texts("removed"),
                 map.documents("addedIndexes").stream()
                         .map(RulesEncoding::addedIndex)
                         .toList(),
@@ -309,10 +315,10 @@ final class RulesEncoding {
                                 each.text("table"),
                                 each.text("constraint"),
                                 optional(each, "parent"),
-                                texts(each, "referenced")))
+                                each.texts("referenced")))
                         .toList(),
                 map.flag("sweeps"),
-                texts(map, "discarded"),
+                map.texts("discarded"),
                 SchemaEncoding.decode(map.value("schema")));
     }
 
@@ -339,9 +345,9 @@ final class RulesEncoding {
         return new IndexDefinition(
                 map.text("name"),
                 IndexDefinition.Scope.GLOBAL,
-                map.has("ordered") ? key.inOrder(Set.copyOf(texts(map, "nullable"))) : key,
+                map.has("ordered") ? key.inOrder(Set.copyOf(map.texts("nullable"))) : key,
                 new IndexProjection(
-                        IndexProjection.Kind.valueOf(map.text("projection")), Set.copyOf(texts(map, "included"))));
+                        IndexProjection.Kind.valueOf(map.text("projection")), Set.copyOf(map.texts("included"))));
     }
 
     private static List<KeyAttribute> attributes(StoredMap map, String name) {
@@ -354,10 +360,10 @@ final class RulesEncoding {
         return new Declarations(
                 map(rules, "types", (types, column) -> UserTypeEncoding.decode(types.document(column))),
                 map(rules, "generated", StoredMap::text),
-                map(rules, "idleIndexes", RulesEncoding::texts),
+                map(rules, "idleIndexes", StoredMap::texts),
                 new CatalogNotes(
                         map(rules, "aliases", StoredMap::text),
-                        map(rules, "orders", RulesEncoding::texts),
+                        map(rules, "orders", StoredMap::texts),
                         map(rules, "methods", StoredMap::text),
                         map(rules, "comments", StoredMap::text)));
     }
@@ -372,12 +378,6 @@ final class RulesEncoding {
 
     static @Nullable String optional(StoredMap map, String name) {
         return map.has(name) ? map.text(name) : null;
-    }
-
-    static List<String> texts(StoredMap map, String name) {
-        return map.list(name).stream()
-                .map(element -> new StoredMap(Map.of(name, element)).text(name))
-                .toList();
     }
 
     private static AttributeValue textList(List<String> texts) {

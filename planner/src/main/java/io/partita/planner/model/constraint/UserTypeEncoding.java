@@ -30,7 +30,7 @@ public final class UserTypeEncoding {
      */
     public static UserType decode(StoredMap map) {
         return map.has("labels")
-                ? new EnumType(map.text("name"), RulesEncoding.texts(map, "labels"))
+                ? new EnumType(map.text("name"), map.texts("labels"))
                 : new Domain(
                         map.text("name"),
                         map.text("base"),

@@ -298,7 +298,8 @@ public sealed interface Plan {
             List<PendingChange.Follower> followers,
             @Nullable Sequence sequence,
             Map<String, CapacityPlan> indexCapacity,
-            TableSwitches switches)
+            TableSwitches switches,
+            boolean isConcurrent)
             implements Defining {
         public ChangingTable {
             followers = List.copyOf(followers);

@@ -65,10 +65,15 @@ public record RowRewrite(
 
     /** Whether a row may be refused, or gets a value of its own. */
     public boolean dependsOnRows() {
+        return dependsOnRows(Set.of());
+    }
+
+    /** The same once some columns are known to get a default that is not NULL. */
+    public boolean dependsOnRows(Set<String> defaulted) {
         return !renamed.isEmpty()
                 || !computed.isEmpty()
                 || numbered != null
-                || !required.isEmpty()
+                || !defaulted.containsAll(required)
                 || !checked.isEmpty()
                 || !filled.values().stream().allMatch(Scalar::isConstant);
     }

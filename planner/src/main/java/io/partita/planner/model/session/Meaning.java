@@ -65,6 +65,8 @@ public enum Meaning {
     DECLARATIONS_AS_WRITTEN(2, 2),
     /** A write that reads a likely typo within a map is refused, as for an attribute. */
     CHECKED_MEMBER_NAMES(2, 2),
+    /** A definition waits for all transactions that have written its table, and fails in their place after the lock time-out. */
+    PATIENT_DEFINITIONS(2, 2),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -28,6 +28,7 @@ final class UniquePaths {
         TableRules rules = request.table().rules();
         List<TableConstraint.Unique> guarded = rules.all(TableConstraint.Unique.class).stream()
                 .filter(unique -> rules.guards() != null
+                        && rules.change() == null
                         && unique.id() != TableConstraint.NO_GUARDS
                         && unique.condition() == null)
                 .toList();

@@ -130,6 +130,28 @@ class DataDirectoryTest {
         checkOrderedEvents("jdbc:partita:file:" + directory.resolve("ordered"));
     }
 
+    /** Its process ended before the sweep, after a column was renamed, one dropped and one added. */
+    @Test
+    void withConversions() throws Exception {
+        Released.unpack("conversions.tgz", directory);
+        checkConverted("jdbc:partita:file:" + directory.resolve("conversions"));
+    }
+
+    @Test
+    @Tag("extended")
+    void ofAClusterWithConversions() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("conversions.tgz", List.of(8243, 8246, 8249));
+            checkConverted(cluster.url());
+        }
+    }
+
+    private static void checkConverted(String url) throws SQLException {
+        assertThat(ids(url, "orders WHERE city = 7 AND paid = 1 AND \"note\" IS MISSING"))
+                .containsExactlyInAnyOrder(7, 507, 1_007);
+        assertThat(ids(url, "orders WHERE paid IS NULL")).containsExactly(1);
+    }
+
     /** The buckets of its table wide are split. */
     @Test
     @Tag("extended")

@@ -36,6 +36,7 @@ enum BenchmarkSection {
     SNAPSHOTS,
     CONSTRAINTS,
     LARGE,
+    ONLINE,
     CHANGES,
     CACHE,
     REGIONS,
@@ -96,6 +97,7 @@ enum BenchmarkSection {
             case SNAPSHOTS -> new SnapshotsBesideWrites(settings, report, directory.resolve("snapshots")).run();
             case CONSTRAINTS -> new Constraints(settings, report, directory).run();
             case LARGE -> new LargeTransactions(settings, report, directory).run();
+            case ONLINE -> new OnlineChanges(settings, report, directory).run();
             case CHANGES -> new Changes(settings, report, directory).run();
             case CACHE -> new CachedReads(settings, report, directory).run();
             case REGIONS -> new ReplicationLag(settings, report, directory).run();

@@ -4,6 +4,7 @@ import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.Pgbench;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -17,15 +18,7 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
     void run() throws Exception {
         int port = FreePorts.one();
         int scale = Math.max(1, settings.rows() / ROWS_PER_SCALE);
-        try (ServingProcess server = new ServingProcess(
-                                FreePorts.one(),
-                                directory.resolve("server.log"),
-                                List.of(
-                                        "server",
-                                        "--no-auth",
-                                        "--data=" + directory.resolve("data"),
-                                        "--pg-port=" + port))
-                        .start();
+        try (ServingProcess server = startServer(directory, port);
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             Pgbench ours = Pgbench.at(port);
@@ -37,6 +30,15 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
             compare("select-only", ours, theirs);
             compare("tpcb-like", ours, theirs);
         }
+    }
+
+    /** Starts a durable server that speaks PostgreSQL's protocol at a port. */
+    static ServingProcess startServer(Path directory, int port) throws IOException {
+        return new ServingProcess(
+                        FreePorts.one(),
+                        directory.resolve("server.log"),
+                        List.of("server", "--no-auth", "--data=" + directory.resolve("data"), "--pg-port=" + port))
+                .start();
     }
 
     private static String initialize(Pgbench pgbench, int scale) throws Exception {

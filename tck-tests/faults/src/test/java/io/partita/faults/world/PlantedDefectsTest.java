@@ -29,8 +29,10 @@ import io.partita.faults.defect.TimelessMove;
 import io.partita.faults.defect.UnawaitedIndex;
 import io.partita.faults.defect.UncheckedLocks;
 import io.partita.faults.defect.UnclosedCut;
+import io.partita.tck.fixtures.Level;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -46,6 +48,14 @@ final class PlantedDefectsTest {
 
     @TestFactory
     List<DynamicTest> eachDefectIsFound() {
+        List<DynamicTest> all = all();
+        return IntStream.range(0, all.size())
+                .filter(place -> place % Level.pick(3, 1) == 0)
+                .mapToObj(all::get)
+                .toList();
+    }
+
+    private static List<DynamicTest> all() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
                 planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),

@@ -1,9 +1,11 @@
 package io.partita.faults.world;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
@@ -21,7 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Adds columns to the table, and writes with the version that it has read last, as a driver does. */
+/** Adds columns with a default to the table, and writes with the version that it has read last, as a driver does. */
 final class SchemaClient {
     private static final Duration LULL = Duration.ofMillis(30);
 
@@ -68,7 +70,8 @@ final class SchemaClient {
                 Schema.TABLE,
                 new TableSchema(columns, Map.of(), null),
                 null,
-                read.schemaStatus().version());
+                read.schemaStatus().version(),
+                new Conversion(Map.of(), Set.of(), Map.of(column, AttributeValue.of(1))));
         ask(store -> store.updateTable(alter));
         history.added(column);
         scheduler.note("added " + column);

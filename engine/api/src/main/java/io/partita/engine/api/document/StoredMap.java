@@ -68,6 +68,12 @@ public record StoredMap(Map<String, AttributeValue> entries) {
         throw missing(name);
     }
 
+    public List<String> texts(String name) {
+        return list(name).stream()
+                .map(element -> new StoredMap(Map.of(name, element)).text(name))
+                .toList();
+    }
+
     public List<StoredMap> documents(String name) {
         return list(name).stream().map(element -> of(element, name)).toList();
     }

@@ -25,7 +25,7 @@ final class EncodedItem implements Item {
 
     EncodedItem(byte[] bytes) {
         this.bytes = bytes;
-        int at = bytes.length > 0 && bytes[0] == ItemEncoding.STAMPED ? 1 + Long.BYTES : 1;
+        int at = bytes.length > 0 ? ItemEncoding.stampLength(bytes[0]) : 1;
         if (bytes.length > at + USUAL_HEADER && (at > 1 || bytes[0] == ItemEncoding.VERSION)) {
             // Most items have less than 16 KB and a short directory, and a scan makes one of these for each.
             int size = bytes[at] >= 0 ? bytes[at++] : (bytes[at++] & 0x7f) | bytes[at++] << 7;
@@ -41,11 +41,10 @@ final class EncodedItem implements Item {
         }
         ByteReader reader = new ByteReader(bytes, 0, bytes.length);
         byte version = reader.readByte();
-        if (version == ItemEncoding.STAMPED) {
-            reader.skip(Long.BYTES);
-        } else if (version != ItemEncoding.VERSION) {
-            throw reader.corrupt("its version is " + version + ", and this program reads only versions 1 and 2");
+        if (version < ItemEncoding.VERSION || version > ItemEncoding.OF_GENERATION) {
+            throw reader.corrupt("its version is " + version + ", and this program reads only versions 1 to 3");
         }
+        reader.skip(ItemEncoding.stampLength(version) - 1);
         sizeBytes = reader.readVariableInt();
         count = reader.readVariableInt();
         int directoryLength = reader.readLength();

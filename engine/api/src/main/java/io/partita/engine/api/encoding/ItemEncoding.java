@@ -3,7 +3,6 @@ package io.partita.engine.api.encoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Map;
 
 /**
@@ -11,7 +10,8 @@ import java.util.Map;
  * the rest. Versioned; the size that limits and capacity are counted by is kept beside.
  *
  * <pre>
- * item       version (1 byte): 0x01, or 0x02 and the commit time (8 bytes, the highest first)
+ * item       version (1 byte): 0x01, or 0x02 and the commit time (8 bytes, the highest first),
+ *            or 0x03, the commit time and the generation (4 bytes)
  *            size by the rule of the service (variable-length integer)
  *            number of attributes, length of the directory (variable-length integers)
  *            directory: for each attribute the length of its name, the name in UTF-8, the length of its value
@@ -27,6 +27,9 @@ public final class ItemEncoding {
 
     /** The version of an item that has its commit time. */
     static final byte STAMPED = 2;
+
+    /** The version of an item that also has its generation, because its table has had a conversion. */
+    static final byte OF_GENERATION = 3;
 
     private ItemEncoding() {}
 
@@ -68,33 +71,53 @@ public final class ItemEncoding {
 
     /** The bytes of an item with the time of the write that stores it. Without a time (0) they are those of {@link #encode}. */
     public static byte[] encode(Item item, long commitTime) {
+        return commitTime == 0 ? encode(item) : encode(item, commitTime, generation(item));
+    }
+
+    /** The bytes of an item with exactly this commit time and generation, in the earliest version that can hold them. */
+    public static byte[] encode(Item item, long commitTime, int generation) {
         byte[] bytes = encode(item);
-        if (commitTime == 0) {
+        byte version = generation > 0 ? OF_GENERATION : commitTime == 0 ? VERSION : STAMPED;
+        if (version == VERSION && bytes[0] == VERSION) {
             return bytes;
         }
-        int header = bytes[0] == STAMPED ? 1 + Long.BYTES : 1;
-        return ByteBuffer.allocate(1 + Long.BYTES + bytes.length - header)
-                .put(STAMPED)
-                .putLong(commitTime)
-                .put(bytes, header, bytes.length - header)
-                .array();
+        int body = bytes.length - stampLength(bytes[0]);
+        ByteBuffer stamped = ByteBuffer.allocate(stampLength(version) + body).put(version);
+        if (version != VERSION) {
+            stamped.putLong(commitTime);
+        }
+        if (version == OF_GENERATION) {
+            stamped.putInt(generation);
+        }
+        return stamped.put(bytes, bytes.length - body, body).array();
+    }
+
+    /** How many bytes precede the size of an item. */
+    static int stampLength(byte version) {
+        return version == STAMPED ? 1 + Long.BYTES : version == OF_GENERATION ? 1 + Long.BYTES + Integer.BYTES : 1;
+    }
+
+    /** How many conversions its table had had when a decoded item was written; 0 if it was not stored. */
+    public static int generation(Item item) {
+        return item instanceof EncodedItem encoded && encoded.bytes()[0] == OF_GENERATION
+                ? ByteBuffer.wrap(encoded.bytes()).getInt(1 + Long.BYTES)
+                : 0;
+    }
+
+    /** The same attributes as an item of a generation. */
+    public static Item inGeneration(Item item, int generation) {
+        return generation(item) == generation ? item : decode(encode(item, commitTime(item), generation));
     }
 
     /** The time of the write that stored a decoded item; 0 if it is older than commit times, or was not stored. */
     public static long commitTime(Item item) {
-        return item instanceof EncodedItem encoded && encoded.bytes()[0] == STAMPED
+        return item instanceof EncodedItem encoded && encoded.bytes()[0] != VERSION
                 ? ByteBuffer.wrap(encoded.bytes()).getLong(1)
                 : 0;
     }
 
     /** The bytes of an item in version 1, also if it was read with its commit time. */
     public static byte[] encodeWithoutTime(Item item) {
-        byte[] bytes = encode(item);
-        if (bytes[0] != STAMPED) {
-            return bytes;
-        }
-        byte[] plain = Arrays.copyOfRange(bytes, Long.BYTES, bytes.length);
-        plain[0] = VERSION;
-        return plain;
+        return encode(item, 0, 0);
     }
 }

@@ -25,7 +25,7 @@ public final class GuardItems {
     public static final String PARTITION = "partition";
 
     /** The sort key of that row, if its table has one. */
-    private static final String SORT = "sort";
+    public static final String SORT = "sort";
 
     /** The number that a commit compares to find out whether a guard or stamp has changed. */
     public static final String WRITE = "write";

@@ -3,6 +3,7 @@ package io.partita.engine.api.request;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.StreamView;
@@ -82,13 +83,23 @@ public sealed interface TableUpdate {
      * @param name the name from here on, which may be the old one
      * @param otherTags all tags beside the options of the schema, or null to leave them as they are
      * @param version that of the record which the caller has read
+     * @param conversion what happens to all items in the same moment, or null. A store that cannot do it fails with NOT_SUPPORTED
      */
     record Alter(
             String table,
             String name,
             TableSchema schema,
             @Nullable Map<String, String> otherTags,
-            long version) implements TableUpdate {
+            long version,
+            @Nullable Conversion conversion)
+            implements TableUpdate {
+
+        /** The items stay as they are. */
+        public Alter(
+                String table, String name, TableSchema schema, @Nullable Map<String, String> otherTags, long version) {
+            this(table, name, schema, otherTags, version, null);
+        }
+
         public Alter {
             otherTags = otherTags == null ? null : Map.copyOf(otherTags);
         }

@@ -119,7 +119,12 @@ public record TablePrefix(String text) {
             return new TableUpdate.Redefine(table, stored(redefine.name()), redefine.columns(), redefine.tags());
         } else if (update instanceof TableUpdate.Alter alter) {
             return new TableUpdate.Alter(
-                    table, stored(alter.name()), stored(alter.schema()), alter.otherTags(), alter.version());
+                    table,
+                    stored(alter.name()),
+                    stored(alter.schema()),
+                    alter.otherTags(),
+                    alter.version(),
+                    alter.conversion());
         } else if (update instanceof TableUpdate.AddReplica add) {
             return new TableUpdate.AddReplica(table, add.region());
         } else if (update instanceof TableUpdate.DropReplica drop) {

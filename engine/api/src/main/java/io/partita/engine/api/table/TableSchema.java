@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,9 @@ public record TableSchema(
 
     /** The option with the highest range that any region has had. */
     public static final String LAST_IDENTITY_RANGE = "partita.last_identity_range";
+
+    /** The member of a change that admits writes. It lists the attributes that they may not store. */
+    public static final String RESERVED = "admitsAllBut";
 
     /** A call of a sequence, as group 1, or else something in quotes, which may only look like a call. */
     private static final Pattern NEXT_VALUE =
@@ -116,8 +120,29 @@ public record TableSchema(
 
     /** Whether such a change has begun to replace values, so that the rows fit neither the old columns nor the new ones. */
     public boolean hidesRows() {
+        return AttributeValue.of(true).equals(ofChange("hidesRows"));
+    }
+
+    /** Whether such a change lets other clients write. */
+    public boolean admitsWrites() {
+        return ofChange(RESERVED) != null;
+    }
+
+    /** The attributes that no write may store, because columns are about to get their names. */
+    public List<String> reserved() {
+        return ofChange(RESERVED) instanceof AttributeValue.ListValue names
+                ? names.elements().stream()
+                        .flatMap(name -> name instanceof AttributeValue.StringValue text
+                                ? Stream.of(text.value())
+                                : Stream.empty())
+                        .toList()
+                : List.of();
+    }
+
+    private @Nullable AttributeValue ofChange(String member) {
         return rules.get("change") instanceof AttributeValue.MapValue change
-                && AttributeValue.of(true).equals(change.entries().get("hidesRows"));
+                ? change.entries().get(member)
+                : null;
     }
 
     /** Whether a default takes numbers from a sequence that is not that of an identity column. */

@@ -4,6 +4,7 @@ import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
+import io.partita.engine.api.conversion.ConversionHistory;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacity later only {@code TableUpdate.ChangeCapacity} and {@code TableUpdate.Scale} change it
  * @param policies by the label of a stream, or {@link ResourcePolicy#OF_TABLE}; later only {@code TableUpdate.SetPolicy} changes them
  * @param replication a new table has none; only {@code TableUpdate.AddReplica} and {@code TableUpdate.DropReplica} change it
+ * @param conversions only the engine knows them, and only {@code TableUpdate.Alter} adds one
  */
 public record TableSettings(
         @Nullable Throughput throughput,
@@ -28,7 +30,8 @@ public record TableSettings(
         StreamSettings stream,
         CapacitySettings capacity,
         Map<String, ResourcePolicy> policies,
-        Replication replication) {
+        Replication replication,
+        ConversionHistory conversions) {
     /** Paid for by the request, and nothing else. */
     public static final TableSettings DEFAULT = new TableSettings(null, Map.of(), false, false);
 
@@ -54,7 +57,8 @@ public record TableSettings(
                 stream,
                 capacity,
                 policies,
-                Replication.NONE);
+                Replication.NONE,
+                ConversionHistory.NONE);
     }
 
     /** Without a stream, further capacity settings or policies. */
@@ -104,7 +108,15 @@ public record TableSettings(
 
     public TableSettings withThroughput(@Nullable Throughput newThroughput, Map<String, Throughput> ofIndexes) {
         return new TableSettings(
-                newThroughput, ofIndexes, deletionProtected, infrequentAccess, stream, capacity, policies, replication);
+                newThroughput,
+                ofIndexes,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication,
+                conversions);
     }
 
     public TableSettings withDeletionProtected(boolean newDeletionProtected) {
@@ -116,7 +128,8 @@ public record TableSettings(
                 stream,
                 capacity,
                 policies,
-                replication);
+                replication,
+                conversions);
     }
 
     public TableSettings withInfrequentAccess(boolean newInfrequentAccess) {
@@ -128,7 +141,8 @@ public record TableSettings(
                 stream,
                 capacity,
                 policies,
-                replication);
+                replication,
+                conversions);
     }
 
     public TableSettings withStream(StreamSettings newStream) {
@@ -140,7 +154,8 @@ public record TableSettings(
                 newStream,
                 capacity,
                 policies,
-                replication);
+                replication,
+                conversions);
     }
 
     public TableSettings withCapacity(CapacitySettings newCapacity) {
@@ -152,7 +167,8 @@ public record TableSettings(
                 stream,
                 newCapacity,
                 policies,
-                replication);
+                replication,
+                conversions);
     }
 
     public TableSettings withPolicies(Map<String, ResourcePolicy> newPolicies) {
@@ -164,7 +180,8 @@ public record TableSettings(
                 stream,
                 capacity,
                 newPolicies,
-                replication);
+                replication,
+                conversions);
     }
 
     public TableSettings withReplication(Replication newReplication) {
@@ -176,7 +193,21 @@ public record TableSettings(
                 stream,
                 capacity,
                 policies,
-                newReplication);
+                newReplication,
+                conversions);
+    }
+
+    public TableSettings withConversions(ConversionHistory newConversions) {
+        return new TableSettings(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication,
+                newConversions);
     }
 
     /** The units of a global index or of {@link Dimension#TABLE}; null on demand. An index without units of its own has as many as its table. */

@@ -7,7 +7,10 @@ import io.partita.engine.cluster.environment.Randomness;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The directory of a process's data. Whoever starts in the directory of something else is told so before anything is written.
@@ -31,13 +34,13 @@ final class NodeDirectory {
 
     private static final String FIRST_VERSION = "partita node\nversion 1\n";
 
-    /** That of a node whose cluster may have ordered keys. An older release would take its replicas for damaged. */
-    private static final String RAISED_VERSION = "partita node\nversion 2\n";
+    /** Version 2 may have ordered keys, and version 3 conversions. An older release would take such replicas for damaged. */
+    private static final Pattern KNOWN_VERSION = Pattern.compile("^partita node\nversion ([123])\n");
 
     private final NodeDisk disk;
     private final Path path;
     private final String id;
-    private boolean isRaised;
+    private int version = 1;
 
     private NodeDirectory(NodeDisk disk, String id) {
         this.disk = disk;
@@ -60,7 +63,7 @@ final class NodeDirectory {
             }
             found = expected + ID + random.newId() + "\n";
             disk.write(path.resolve(IDENTITY), found);
-        } else if (!found.replace(RAISED_VERSION, FIRST_VERSION).startsWith(expected + ID)) {
+        } else if (!KNOWN_VERSION.matcher(found).replaceFirst(FIRST_VERSION).startsWith(expected + ID)) {
             throw foreign(
                     path,
                     "is of another node, cluster or version: its file " + IDENTITY + " says "
@@ -77,12 +80,13 @@ final class NodeDirectory {
 
     /** Keeps older releases out, once the cluster has a feature level that they would misread. For one thread. */
     void follow(int featureLevel) {
-        if (!isRaised && featureLevel >= FeatureLevel.ORDERED_KEYS) {
-            String found = disk.read(path.resolve(IDENTITY));
-            if (found != null && found.startsWith(FIRST_VERSION)) {
-                disk.write(path.resolve(IDENTITY), found.replace(FIRST_VERSION, RAISED_VERSION));
+        int needed = featureLevel >= FeatureLevel.CONVERSIONS ? 3 : featureLevel >= FeatureLevel.ORDERED_KEYS ? 2 : 1;
+        if (version < needed) {
+            Matcher found = KNOWN_VERSION.matcher(Objects.requireNonNullElse(disk.read(path.resolve(IDENTITY)), ""));
+            if (found.find() && Integer.parseInt(found.group(1)) < needed) {
+                disk.write(path.resolve(IDENTITY), found.replaceFirst("partita node\nversion " + needed + "\n"));
             }
-            isRaised = true;
+            version = needed;
         }
     }
 

@@ -45,6 +45,7 @@ import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.Recovery;
 import io.partita.engine.partitions.transaction.ShareRecovery;
+import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
 import java.nio.file.Path;
@@ -199,7 +200,8 @@ public final class NodeProcess implements AutoCloseable {
                         scheduler,
                         hosted::ledReplicas,
                         new ExpirySweep(sets, () -> routers.apply(published), millis),
-                        new StreamTrimming(sets, view::catalog, millis)));
+                        new StreamTrimming(sets, view::catalog, millis),
+                        new ConversionSweep(sets)));
         scheduler.repeat(
                 "sharing used capacity",
                 CapacitySharing.pause(options.capacity()),

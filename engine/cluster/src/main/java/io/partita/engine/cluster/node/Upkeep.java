@@ -2,15 +2,17 @@ package io.partita.engine.cluster.node;
 
 import io.partita.engine.cluster.environment.NodeScheduler;
 import io.partita.engine.partitions.partition.Replica;
+import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Deletes expired items and trims streams in the replicas that a node leads. A node that has neither runs no loop for them. */
+/** Deletes expired items, converts older ones and trims streams in the replicas that a node leads. A node that has no such work runs no loop for it. */
 final class Upkeep {
     /** The most steps of the sweep without a pause, after which the node looks again which replicas it leads. */
     private static final int MOST_STEPS = 100;
@@ -19,12 +21,19 @@ final class Upkeep {
     private final Supplier<List<Replica>> led;
     private final ExpirySweep sweep;
     private final StreamTrimming trimming;
+    private final ConversionSweep conversions;
     private boolean isBegun;
 
     /** By replica set, the version of its catalog at the last look. Only a change of it can bring work. */
     private final Map<Integer, Long> looked = new HashMap<>();
 
-    Upkeep(NodeScheduler scheduler, Supplier<List<Replica>> led, ExpirySweep sweep, StreamTrimming trimming) {
+    Upkeep(
+            NodeScheduler scheduler,
+            Supplier<List<Replica>> led,
+            ExpirySweep sweep,
+            StreamTrimming trimming,
+            ConversionSweep conversions) {
+        this.conversions = conversions;
         this.scheduler = scheduler;
         this.led = led;
         this.sweep = sweep;
@@ -36,9 +45,14 @@ final class Upkeep {
         if (!isBegun
                 && replicas.stream()
                         .filter(this::hasChanged)
-                        .anyMatch(replica -> ExpirySweep.concerns(replica) || StreamTrimming.concerns(replica))) {
+                        .anyMatch(replica -> ExpirySweep.concerns(replica)
+                                || StreamTrimming.concerns(replica)
+                                || replica.catalog().hasConversions())) {
             isBegun = true;
-            scheduler.repeat("deleting expired items", ExpirySweep.PAUSE, this::sweep);
+            scheduler.repeat("sweeping items", ExpirySweep.PAUSE, () -> {
+                sweep(ExpirySweep::concerns, sweep::step);
+                sweep(ConversionSweep::concerns, conversions::step);
+            });
             scheduler.repeat(
                     "trimming streams", StreamTrimming.PAUSE, () -> led.get().forEach(trimming::step));
         }
@@ -49,10 +63,10 @@ final class Upkeep {
         return !Objects.equals(looked.put(replica.replicaSetId(), version), version);
     }
 
-    private void sweep() {
-        List<Replica> busy = led.get().stream().filter(ExpirySweep::concerns).toList();
+    private void sweep(Predicate<Replica> hasWork, Predicate<Replica> step) {
+        List<Replica> busy = led.get().stream().filter(hasWork).toList();
         for (int i = 0; !busy.isEmpty() && i < MOST_STEPS; i++) {
-            busy = busy.stream().filter(sweep::step).toList();
+            busy = busy.stream().filter(step).toList();
         }
     }
 }

@@ -43,6 +43,8 @@ final class HeldWrite {
     private static boolean touches(Command command, KeyRanges ranges) {
         if (command instanceof TransactionCommand transaction) {
             return transaction.writes().stream().anyMatch(write -> touches(write, ranges));
+        } else if (command instanceof UpkeepCommand.ConvertItems conversion) {
+            return conversion.storageKeys().stream().anyMatch(ranges::contains);
         } else if (command instanceof UpkeepCommand.ExpireItems expiry) {
             return expiry.storageKeys().stream().anyMatch(ranges::contains);
         }

@@ -17,12 +17,13 @@ final class UpkeepCommandEncoding {
     private static final int REMOVE_SHARD = 126;
     private static final int TRIM_JOURNAL = 127;
     private static final int FORGET_TOMBSTONES = 98;
+    private static final int CONVERT_ITEMS = 97;
     private static final int ROOM = 64;
 
     private UpkeepCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind == FORGET_TOMBSTONES || (kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL);
+        return kind == CONVERT_ITEMS || kind == FORGET_TOMBSTONES || (kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL);
     }
 
     static ByteWriter write(UpkeepCommand command) {
@@ -37,6 +38,13 @@ final class UpkeepCommandEncoding {
                     FORGET_TOMBSTONES, ROOM * (1 + forget.storageKeys().size()));
             writer.writeList(forget.storageKeys());
             writer.writeSigned(forget.time());
+        } else if (command instanceof UpkeepCommand.ConvertItems convert) {
+            writer = Envelope.begin(
+                    CONVERT_ITEMS, ROOM * (2 + convert.storageKeys().size()));
+            writer.writeVariable(convert.partition());
+            writer.writeVariable(convert.generation());
+            writer.writeList(convert.storageKeys());
+            writer.writeBytes(convert.next());
         } else if (command instanceof TrimShard trim) {
             writer = Envelope.begin(TRIM_SHARD, ROOM);
             trim.shard().write(writer);
@@ -56,6 +64,9 @@ final class UpkeepCommandEncoding {
         return switch (kind) {
             case EXPIRE_ITEMS -> new ExpireItems(reader.readList(), reader.readSignedLong());
             case FORGET_TOMBSTONES -> new UpkeepCommand.ForgetTombstones(reader.readList(), reader.readSignedLong());
+            case CONVERT_ITEMS ->
+                new UpkeepCommand.ConvertItems(
+                        reader.readVariableInt(), reader.readVariableInt(), reader.readList(), reader.readBytes());
             case TRIM_SHARD -> new TrimShard(ShardKeys.read(reader), reader.readSignedLong());
             case TRIM_JOURNAL -> new UpkeepCommand.TrimJournal(Journal.read(reader), reader.readSignedLong());
             default -> new RemoveShard(ShardKeys.read(reader));

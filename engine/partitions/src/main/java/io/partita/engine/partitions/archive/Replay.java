@@ -2,22 +2,45 @@ package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.SourceTable;
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table at a time: a base, and the segments of the log with the changes since. */
 public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long time) {
-    /** The table as the last segment up to that time has it. */
+    /** The table as the last segment up to that time has it, or the next one if that alone fits the conversions. */
     public SourceTable table() {
-        return log.stream()
-                .filter(segment -> segment.to() <= time)
-                .reduce(base, (older, newer) -> newer)
+        int generation = conversions().generation();
+        return Stream.of(lastEnded(), last())
+                .filter(segment -> conversionsOf(segment).generation() == generation)
+                .findFirst()
+                .orElse(lastEnded())
                 .table();
+    }
+
+    private Segment lastEnded() {
+        return log.stream().filter(segment -> segment.to() <= time).reduce(base, (older, newer) -> newer);
+    }
+
+    private Segment last() {
+        return log.isEmpty() ? base : log.get(log.size() - 1);
+    }
+
+    /** Those that the table had had at that time. */
+    private ConversionHistory conversions() {
+        ConversionHistory certain = conversionsOf(lastEnded());
+        ConversionHistory dated = conversionsOf(last()).until(TimedNames.instant(time));
+        return dated.generation() > certain.generation() ? dated : certain;
+    }
+
+    private static ConversionHistory conversionsOf(Segment segment) {
+        return segment.table().definition().settings().conversions();
     }
 
     /** How many bytes have to be read. */
@@ -31,6 +54,10 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
      * @param check throws if the work has to stop
      */
     public VersionCursor items(Runnable check) {
+        return items(check, conversions());
+    }
+
+    private VersionCursor items(Runnable check, ConversionHistory conversions) {
         VersionCursor changes = LatestChanges.of(archive, log, base.to(), time, check);
         KeyJoin both = new KeyJoin(new SegmentCursor(archive, base), changes);
         return new VersionCursor() {
@@ -39,7 +66,12 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
                 while (both.next()) {
                     Version latest = both.right() == null ? both.left() : both.right();
                     if (latest != null && latest.bytes().length > 0) {
-                        return latest;
+                        return conversions.generation() == 0
+                                ? latest
+                                : new Version(
+                                        latest.key(),
+                                        latest.time(),
+                                        ItemEncoding.encode(conversions.apply(ItemEncoding.decode(latest.bytes()))));
                     }
                 }
                 return null;
@@ -64,7 +96,8 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
     /** Reads the items that are different at a later time of the same chain. */
     public void compare(SegmentChain chain, long later, Runnable check, Consumer<Archive.Difference> reader) {
         Keyspace keys = Keyspace.ofTable(0, base.table().definition().key());
-        try (VersionCursor items = items(check);
+        // As in a stream, a conversion is a change from when the item is stored again.
+        try (VersionCursor items = items(check, ConversionHistory.NONE);
                 VersionCursor changes =
                         LatestChanges.of(archive, chain.between(archive, time, later), time, later, check)) {
             for (KeyJoin both = new KeyJoin(items, changes); both.next(); check.run()) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
@@ -35,6 +36,7 @@ public final class Catalog {
     private final Map<Integer, Table> byId = new HashMap<>();
     private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
     private final KeyspacePlaces byKey;
+    private final boolean hasConversions;
 
     /** Computed at its first use. */
     private volatile @Nullable Catalog visible;
@@ -50,6 +52,8 @@ public final class Catalog {
             byName.put(table.name(), table);
             byId.put(table.id(), table);
         }
+        this.hasConversions =
+                this.tables.stream().anyMatch(table -> table.conversions().generation() > 0);
         this.byKey = new KeyspacePlaces(this.tables);
         byKey.forEach(place -> places.put(place.partition().id(), place));
     }
@@ -100,6 +104,23 @@ public final class Catalog {
 
     public @Nullable Table table(int id) {
         return byId.get(id);
+    }
+
+    /** Whether one of its tables has had a conversion. */
+    public boolean hasConversions() {
+        return hasConversions;
+    }
+
+    /** The table of a storage key if that has had a conversion, or else null. */
+    public @Nullable Table convertedTable(byte[] storageKey) {
+        PartitionPlace place = hasConversions ? place(storageKey) : null;
+        return place == null || place.table().conversions().generation() == 0 ? null : place.table();
+    }
+
+    /** Returns the stored item of a key as it is in the generation of its table. */
+    public @Nullable Item converted(byte[] storageKey, @Nullable Item stored) {
+        Table table = convertedTable(storageKey);
+        return table == null || stored == null ? stored : table.conversions().apply(stored);
     }
 
     public TableStreams streams() {

@@ -1,7 +1,9 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.keyspace.Space;
@@ -12,12 +14,23 @@ import io.partita.engine.partitions.keyspace.Space;
  * @param status a global index that is still being filled is CREATING
  * @param keyspace where its entries lie
  * @param partitions its own if it is global, and its table's if it is local
+ * @param conversions those of its table. An entry has the generation of its item
  */
-public record Index(IndexDefinition definition, Status status, Keyspace keyspace, PartitionMap partitions) {
+public record Index(
+        IndexDefinition definition,
+        Status status,
+        Keyspace keyspace,
+        PartitionMap partitions,
+        ConversionHistory conversions) {
 
     static Index of(int id, IndexDefinition definition, Status status, KeySchema tableKey, PartitionMap partitions) {
         Space space = definition.isGlobal() ? Space.GLOBAL_INDEX : Space.LOCAL_INDEX;
-        return new Index(definition, status, Keyspace.ofIndex(space, id, definition.key(), tableKey), partitions);
+        return new Index(
+                definition,
+                status,
+                Keyspace.ofIndex(space, id, definition.key(), tableKey),
+                partitions,
+                ConversionHistory.NONE);
     }
 
     public int id() {
@@ -33,10 +46,20 @@ public record Index(IndexDefinition definition, Status status, Keyspace keyspace
     }
 
     Index withPartitions(PartitionMap newPartitions) {
-        return new Index(definition, status, keyspace, newPartitions);
+        return new Index(definition, status, keyspace, newPartitions, conversions);
     }
 
     Index withStatus(Status newStatus) {
-        return new Index(definition, newStatus, keyspace, partitions);
+        return new Index(definition, newStatus, keyspace, partitions, conversions);
+    }
+
+    Index with(ConversionHistory ofTable) {
+        return new Index(definition, status, keyspace, partitions, ofTable);
+    }
+
+    /** The same with the names that its attributes have in a later definition of its table. */
+    Index following(TableDefinition table) {
+        IndexDefinition renamed = table.settings().conversions().apply(definition, conversions.generation());
+        return renamed.equals(definition) ? this : of(id(), renamed, status, table.key(), partitions);
     }
 }

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.api.billing.CapacityEncoding;
 import io.partita.engine.api.capacity.CapacitySettings;
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
@@ -50,6 +51,9 @@ final class SettingsEncoding {
         }
         if (!settings.capacity().equals(CapacitySettings.NONE)) {
             document.put("capacity", CapacityEncoding.encode(settings.capacity()));
+        }
+        if (settings.conversions().generation() > 0) {
+            document.put("conversions", settings.conversions().encode());
         }
         Replication replication = settings.replication();
         if (replication.isGlobal()) {
@@ -108,6 +112,9 @@ final class SettingsEncoding {
                         Objects.requireNonNullElse(time(document, "streamCreated"), Instant.EPOCH)));
         if (document.has("capacity")) {
             settings = settings.withCapacity(CapacityEncoding.settings(document.document("capacity")));
+        }
+        if (document.has("conversions")) {
+            settings = settings.withConversions(ConversionHistory.decode(document.documents("conversions")));
         }
         if (document.has("replication")) {
             settings = settings.withReplication(decodeReplication(document.document("replication")));

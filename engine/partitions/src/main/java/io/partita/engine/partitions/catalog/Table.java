@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.KeySchema;
@@ -38,6 +39,7 @@ public final class Table {
     private final List<Index> indexes;
     private final List<Index> localIndexes;
     private final List<Index> globalIndexes;
+    private final List<String> reserved;
 
     /** Computed at its first use; 0 before. */
     private volatile long schemaVersion;
@@ -56,9 +58,13 @@ public final class Table {
         this.journal = recovery.days() == 0 ? null : new Journal(id, recovery.sinceMillis());
         this.items = Keyspace.ofTable(id, definition.key());
         this.partitions = partitions;
-        this.indexes = List.copyOf(indexes);
-        this.localIndexes = indexes.stream().filter(index -> !index.isGlobal()).toList();
-        this.globalIndexes = indexes.stream().filter(Index::isGlobal).toList();
+        this.indexes = indexes.stream()
+                .map(index -> index.with(definition.settings().conversions()))
+                .toList();
+        this.reserved = definition.schema().reserved();
+        this.localIndexes =
+                this.indexes.stream().filter(index -> !index.isGlobal()).toList();
+        this.globalIndexes = this.indexes.stream().filter(Index::isGlobal).toList();
     }
 
     /**
@@ -114,6 +120,15 @@ public final class Table {
 
     public Replication replication() {
         return definition.settings().replication();
+    }
+
+    public ConversionHistory conversions() {
+        return definition.settings().conversions();
+    }
+
+    /** The attributes that no write may store now. */
+    public List<String> reserved() {
+        return reserved;
     }
 
     public TimeToLive timeToLive() {
@@ -230,7 +245,7 @@ public final class Table {
     }
 
     /**
-     * With another definition; the key and the indexes stay as they are.
+     * With another definition; the key and the indexes stay, but for the names that a new conversion changes.
      *
      * @param asRecord whether the schema is stored as a record, also if it was not before
      */
@@ -239,7 +254,12 @@ public final class Table {
                 asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
         Revision next = new Revision(
                 created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record, timeToLive, recovery);
-        return new Table(id(), newDefinition, next, partitions, indexes);
+        return new Table(
+                id(),
+                newDefinition,
+                next,
+                partitions,
+                indexes.stream().map(index -> index.following(newDefinition)).toList());
     }
 
     Table with(TimeToLive newTimeToLive, long newVersion) {

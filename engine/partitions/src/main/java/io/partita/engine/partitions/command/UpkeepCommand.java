@@ -4,7 +4,7 @@ import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.ShardKeys;
 import java.util.List;
 
-/** Removes what has become too old. The leader proposes it again if it is lost. It needs feature level 3. */
+/** Removes or converts what has become too old. The leader proposes it again if it is lost. It needs feature level 3. */
 public sealed interface UpkeepCommand extends Command {
     @Override
     default boolean isRepeated() {
@@ -28,6 +28,34 @@ public sealed interface UpkeepCommand extends Command {
         }
 
         /** A stream may show the deletion, so a crash must not undo it. */
+        @Override
+        public boolean isRepeated() {
+            return false;
+        }
+    }
+
+    /**
+     * Stores items in the generation of their table, and notes how far their partition has come. It needs feature level 5.
+     *
+     * @param next the storage key at which the sweep goes on
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record ConvertItems(int partition, int generation, List<byte[]> storageKeys, byte[] next) implements UpkeepCommand {
+        public ConvertItems {
+            storageKeys = List.copyOf(storageKeys);
+        }
+
+        @Override
+        public int weight() {
+            return 4096 * numbers();
+        }
+
+        @Override
+        public int numbers() {
+            return Math.max(1, storageKeys.size());
+        }
+
+        /** A stream may show the conversion, so a crash must not undo it. */
         @Override
         public boolean isRepeated() {
             return false;

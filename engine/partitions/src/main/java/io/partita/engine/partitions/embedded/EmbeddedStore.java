@@ -37,6 +37,7 @@ import io.partita.engine.partitions.statistics.SampledStore;
 import io.partita.engine.partitions.transaction.Coordinator;
 import io.partita.engine.partitions.transaction.Participants;
 import io.partita.engine.partitions.transaction.ShareRecovery;
+import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.GuardSweep;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
@@ -157,11 +158,20 @@ public final class EmbeddedStore implements CatalogChanges {
                 () -> routers(unhindered, options, clock).apply(new PublishedTables(new OwnCatalog(replica))),
                 clock::millis);
         StreamTrimming trimming = new StreamTrimming(sets, replica::catalog, clock::millis);
+        ConversionSweep conversions = new ConversionSweep(sets);
         GuardSweep guards = new GuardSweep(replica, unhindered);
         return List.of(
+                new BackgroundLoop(background, () -> convert(conversions), failure -> TENDING),
                 new BackgroundLoop(background, () -> guards.step() ? Duration.ZERO : null, failure -> TENDING),
                 new BackgroundLoop(background, () -> sweep(sweep), failure -> TENDING),
                 new BackgroundLoop(background, () -> trim(trimming), failure -> StreamTrimming.PAUSE));
+    }
+
+    private @Nullable Duration convert(ConversionSweep sweep) {
+        if (sweep.step(replica)) {
+            return Duration.ZERO;
+        }
+        return ConversionSweep.concerns(replica) ? ConversionSweep.PAUSE : null;
     }
 
     private @Nullable Duration trim(StreamTrimming trimming) {
@@ -293,7 +303,10 @@ public final class EmbeddedStore implements CatalogChanges {
     @Override
     public void make(CatalogCommand change) {
         if (change.needsOrderedKeys()) {
-            ordered.raiseFormat();
+            ordered.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
+        } else if (change instanceof CatalogCommand.AlterTable alter
+                && alter.definition().settings().conversions().generation() > 0) {
+            ordered.raiseFormat(OrderedStore.Format.CONVERSIONS);
         }
         callers.apply(change);
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));

@@ -28,8 +28,7 @@ public record IndexDifference(
 
     /** The entry to put, or null if there is none or it is there already. */
     public @Nullable IndexEntry put() {
-        if (after == null
-                || (before != null && !moves(before, after) && before.item().equals(after.item()))) {
+        if (after == null || (before != null && !moves(before, after) && after.isStoredAs(before.item()))) {
             return null;
         }
         return after;

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.index;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
@@ -20,13 +21,23 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record IndexEntry(byte[] storageKey, Item item) {
 
-    /** The entry of an item, or null if it has none: it lacks a key attribute of the index, or there is no item. */
+    /** The entry of a stored item, or null if it has none: it lacks a key attribute of the index, or there is no item. */
     public static @Nullable IndexEntry of(Index index, @Nullable Item item) {
         if (item == null) {
             return null;
         }
-        byte[] storageKey = index.keyspace().keyOf(item);
-        return storageKey == null ? null : new IndexEntry(storageKey, project(index, item));
+        byte[] storageKey = index.keyspace().keyOf(index.conversions().apply(item));
+        return storageKey == null ? null : new IndexEntry(storageKey, inGenerationOfItem(index, item));
+    }
+
+    private static Item inGenerationOfItem(Index index, Item item) {
+        int generation = ItemEncoding.generation(item);
+        return ItemEncoding.inGeneration(project(index, item, generation), generation);
+    }
+
+    /** Whether the index need not replace a stored entry by this one. */
+    public boolean isStoredAs(Item stored) {
+        return ItemEncoding.generation(stored) == ItemEncoding.generation(item) && stored.equals(item);
     }
 
     /** Whether the index stores it. An item that is older than the index may have a value that no key can have. */
@@ -36,21 +47,26 @@ public record IndexEntry(byte[] storageKey, Item item) {
 
     /** Whether its key is within the limits of every kind of table. */
     public boolean hasUsualKey(Table table, Index index) {
-        return KeyValidation.isWithinLimits(index.definition().key(), table.key(), item);
+        return KeyValidation.isWithinLimits(
+                index.definition().key(), table.key(), index.conversions().apply(item));
     }
 
     /** What an index keeps of an item. */
     public static Item project(Index index, Item item) {
+        return project(index, item, index.conversions().generation());
+    }
+
+    private static Item project(Index index, Item item, int generation) {
         IndexProjection projection = index.definition().projection();
         if (projection.kind() == IndexProjection.Kind.ALL) {
             return item;
         }
         Map<String, AttributeValue> projected = new LinkedHashMap<>();
         for (KeyAttribute attribute : index.keyspace().attributes()) {
-            copy(item, attribute.name(), projected);
+            copy(item, index.conversions().nameIn(generation, attribute.name()), projected);
         }
         for (String attribute : projection.included()) {
-            copy(item, attribute, projected);
+            copy(item, index.conversions().nameIn(generation, attribute), projected);
         }
         return Item.of(projected);
     }

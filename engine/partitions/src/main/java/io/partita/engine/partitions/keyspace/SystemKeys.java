@@ -29,6 +29,7 @@ public final class SystemKeys {
     private static final int SHARE_FENCE = 21;
     private static final int TOKEN_EPOCH = 22;
     private static final int STREAM = 23;
+    private static final int CONVERTED = 24;
 
     private SystemKeys() {}
 
@@ -145,6 +146,11 @@ public final class SystemKeys {
 
     public static KeyRange allOrigins() {
         return KeyRange.ofPrefix(Space.SYSTEM.prefix(ORIGIN));
+    }
+
+    /** How far the items of a partition have been stored in a generation. */
+    public static byte[] converted(int partition) {
+        return row(CONVERTED, partition);
     }
 
     /** Says that the sizes of a partition are estimates since a split, until it is counted again. */

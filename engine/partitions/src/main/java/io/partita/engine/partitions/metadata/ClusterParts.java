@@ -2,7 +2,6 @@ package io.partita.engine.partitions.metadata;
 
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.AttributeValue.StringValue;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +61,7 @@ final class ClusterParts {
     }
 
     private static List<Integer> ids(StoredMap document, String name) {
-        return texts(document, name).stream().map(Integer::valueOf).toList();
+        return document.texts(name).stream().map(Integer::valueOf).toList();
     }
 
     private static int featureLevel(StoredMap header) {
@@ -93,7 +92,7 @@ final class ClusterParts {
                 document.text("zone"),
                 document.text("messages"),
                 document.text("consensus"),
-                texts(document, "roles").stream()
+                document.texts("roles").stream()
                         .map(NodeRegistration.Role::valueOf)
                         .collect(Collectors.toSet()),
                 document.text("directory"),
@@ -128,7 +127,7 @@ final class ClusterParts {
     static ReplicaSetMembers decodeSet(StoredMap document) {
         return new ReplicaSetMembers(
                 document.integer("id"),
-                texts(document, "nodes"),
+                document.texts("nodes"),
                 ReplicaSetMembers.State.valueOf(document.text("state")),
                 document.number("version"));
     }
@@ -154,16 +153,5 @@ final class ClusterParts {
 
     private static AttributeValue texts(Collection<String> texts) {
         return AttributeValue.of(texts.stream().map(AttributeValue::of).toList());
-    }
-
-    private static List<String> texts(StoredMap document, String name) {
-        return document.list(name).stream()
-                .map(element -> {
-                    if (element instanceof StringValue text) {
-                        return text.value();
-                    }
-                    throw new IllegalArgumentException("\"" + name + "\" has an element that is not a text");
-                })
-                .toList();
     }
 }

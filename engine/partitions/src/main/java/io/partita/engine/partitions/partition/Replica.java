@@ -29,6 +29,7 @@ import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.SplitRecord;
 import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.guards.StagedGuards;
+import io.partita.engine.partitions.partition.items.ConversionWriter;
 import io.partita.engine.partitions.partition.items.GlobalIndexWriter;
 import io.partita.engine.partitions.partition.items.ImmediateEntries;
 import io.partita.engine.partitions.partition.items.ItemVersions;
@@ -123,7 +124,7 @@ public final class Replica implements StateMachine {
         this.statistics = Statistics.read(store);
         this.changes = ChangeLog.read(store, partitionsOf(committed, replicaSetId));
         this.guards = new StagedGuards(catalog, writes, changes, isAlone);
-        this.reader = new PartitionReader(store, guards::committed);
+        this.reader = new PartitionReader(store, guards::committed, catalog::committed);
         this.prepared = PreparedItems.read(store);
         this.shares = Shares.read(store);
         ByteBuffer applied =
@@ -131,7 +132,7 @@ public final class Replica implements StateMachine {
         this.storedIndex = applied.getLong();
         this.appliedIndex = storedIndex;
         this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
-        this.views = new ViewSource(store, time, guards::committed);
+        this.views = new ViewSource(store, time, guards::committed, catalog::committed);
         this.recent = new RecentChanges(storedIndex);
         ItemVersions versions = new ItemVersions();
         this.shardWriter = new ShardWriter(writes, time);
@@ -402,6 +403,8 @@ public final class Replica implements StateMachine {
                 itemWriter.stageExpiry(
                         index + i, time.next(), expire.storageKeys().get(i), now);
             }
+        } else if (command instanceof UpkeepCommand.ConvertItems convert) {
+            return new ConversionWriter(catalog, writes, itemWriter, time).stage(index, convert);
         } else if (command instanceof UpkeepCommand.ForgetTombstones forget) {
             new OriginWriter(writes).forget(forget, time.staged());
         } else if (command instanceof UpkeepCommand.TrimShard trim) {

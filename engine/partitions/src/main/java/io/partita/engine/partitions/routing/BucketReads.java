@@ -63,7 +63,7 @@ final class BucketReads {
             }
         }
         return BucketMerge.page(
-                request, () -> request.ranges().stream().map(Bucket::new).toArray(Bucket[]::new));
+                request, null, () -> request.ranges().stream().map(Bucket::new).toArray(Bucket[]::new));
     }
 
     private boolean isAllIn(int replicaSetId) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.Consumed.IndexUnits;
@@ -50,7 +51,7 @@ public final class CapacityUnits {
         for (Index index : table.indexes()) {
             double ofIndex = before == null && after != null
                     ? added(index, after)
-                    : written(IndexDifference.of(index, before, after));
+                    : written(IndexDifference.of(index, current(before, index), current(after, index)));
             if (ofIndex > 0) {
                 indexes.add(new IndexUnits(index.name(), 0, ofIndex));
                 units += ofIndex;
@@ -84,5 +85,12 @@ public final class CapacityUnits {
 
     private static long roundedUp(long bytes, int unit) {
         return (bytes + unit - 1) / unit;
+    }
+
+    /** A request's item has no generation, and must not be taken for an old one. */
+    private static @Nullable Item current(@Nullable Item item, Index index) {
+        return item == null
+                ? null
+                : ItemEncoding.inGeneration(item, index.conversions().generation());
     }
 }

@@ -3,6 +3,8 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.conversion.Conversion;
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -34,6 +36,7 @@ import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -98,6 +101,7 @@ public final class TableControl {
         TableDefinition scaled = declared.withSettings(declared.settings()
                 .withStream(StreamSettings.NONE)
                 .withReplication(replication)
+                .withConversions(ConversionHistory.NONE)
                 .withCapacity(declared.settings().capacity().withScaling(Map.of(), List.of())));
         for (Map.Entry<Dimension, ScalingTarget> target :
                 declared.settings().capacity().targets().entrySet()) {
@@ -174,6 +178,9 @@ public final class TableControl {
             TableDefinition definition = alter.otherTags() == null
                     ? named.withSchema(alter.schema())
                     : named.with(alter.schema(), alter.otherTags());
+            if (alter.conversion() != null) {
+                definition = converted(definition, alter.conversion());
+            }
             TableValidation.check(definition);
             replace(table, definition);
             if (catalog.hasCommitTimes()) {
@@ -189,6 +196,26 @@ public final class TableControl {
             throw StoreException.schemaChanged(alter.table());
         }
         return changed(alter.name());
+    }
+
+    /** A conversion that changes nothing only asks whether the table can have one. */
+    private TableDefinition converted(TableDefinition table, Conversion conversion) {
+        ConversionHistory all =
+                table.settings().conversions().and(conversion, clock.instant().truncatedTo(ChronoUnit.MICROS));
+        if (catalog.featureLevel() < FeatureLevel.CONVERSIONS) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED, "Conversions need feature level 5; upgrade all nodes of the cluster");
+        } else if (table.settings().replication().isGlobal() || !conversion.keepsPlacesIn(table) || all.areTooLarge()) {
+            throw new StoreException(
+                    ErrorCode.NOT_SUPPORTED,
+                    "Table " + table.name()
+                            + " is global, has had too many conversions, or has a key that this one would change; rewrite its items");
+        }
+        return conversion.equals(Conversion.NONE)
+                ? table
+                : table.withSettings(table.settings().withConversions(all))
+                        .withIndexes(
+                                table.indexes().stream().map(conversion::apply).toList());
     }
 
     private void configure(TableUpdate.Configure configure) {

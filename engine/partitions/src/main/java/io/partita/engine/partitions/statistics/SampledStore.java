@@ -72,7 +72,8 @@ public final class SampledStore extends ForwardingStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         TableDescription changed = super.updateTable(update);
-        if (update instanceof TableUpdate.Truncate) {
+        if (update instanceof TableUpdate.Truncate
+                || (update instanceof TableUpdate.Alter alter && alter.conversion() != null)) {
             keeper.forget(keeper.idOf(update.table()));
         }
         return changed;

@@ -37,7 +37,7 @@ public final class ExpirySweep {
     private static final int MOST_BYTES = 2 << 20;
     private static final int MOST_DELETIONS = 100;
     /** Writes of clients are held back when the backlog of global indexes is long, so deletions wait far earlier. */
-    private static final int MOST_BACKLOG = 500;
+    static final int MOST_BACKLOG = 500;
 
     private static final byte[] BEGINNING = {};
 
@@ -121,7 +121,7 @@ public final class ExpirySweep {
                     }
                     byte[] value = items.value();
                     bytes += value.length;
-                    Item item = ItemEncoding.decode(value);
+                    Item item = table.conversions().apply(ItemEncoding.decode(value));
                     if (hasExpired.test(item) && mayDelete(table, items.key())) {
                         if (isGated) {
                             deletes.add(GatedExpiry.delete(table, item, hasExpired));

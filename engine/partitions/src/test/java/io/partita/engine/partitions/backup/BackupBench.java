@@ -24,8 +24,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 
@@ -35,13 +37,19 @@ final class BackupBench implements AutoCloseable {
 
     final MemoryObjects archive = new MemoryObjects();
     final FaultyStore disk = new FaultyStore();
-    private final ArchiveOptions options;
+    private final EmbeddedOptions options;
+    private final Supplier<ScheduledExecutorService> background;
     volatile Instant now = Instant.parse("2026-05-17T00:00:00Z");
     ItemStore store;
     private int restores;
 
     BackupBench(long maxBacklogBytes) {
-        this.options = new ArchiveOptions(archive, Duration.ofDays(1), maxBacklogBytes);
+        this(maxBacklogBytes, EmbeddedOptions.DEFAULT, Executors::newSingleThreadScheduledExecutor);
+    }
+
+    BackupBench(long maxBacklogBytes, EmbeddedOptions others, Supplier<ScheduledExecutorService> background) {
+        this.options = others.withArchive(new ArchiveOptions(archive, Duration.ofDays(1), maxBacklogBytes));
+        this.background = background;
         this.store = open();
         store.createTable(TableDefinition.of(TABLE, Samples.PK));
     }
@@ -51,12 +59,7 @@ final class BackupBench implements AutoCloseable {
     }
 
     private ItemStore open() {
-        return EmbeddedStore.open(
-                disk,
-                EmbeddedOptions.DEFAULT.withArchive(options),
-                () -> now,
-                Executors.newSingleThreadScheduledExecutor(),
-                Runnable::run);
+        return EmbeddedStore.open(disk, options, () -> now, background.get(), Runnable::run);
     }
 
     /** Closes the database, does something, and opens it again. */
@@ -93,9 +96,13 @@ final class BackupBench implements AutoCloseable {
     }
 
     List<Item> scan(String table) {
+        return scan(table, null, ReadOptions.DEFAULT);
+    }
+
+    List<Item> scan(String table, @Nullable String index, ReadOptions first) {
         List<Item> items = new ArrayList<>();
-        for (ReadOptions next = ReadOptions.DEFAULT; ; ) {
-            Page page = store.scan(new ScanRequest(table, null, 0, 1, next));
+        for (ReadOptions next = first; ; ) {
+            Page page = store.scan(new ScanRequest(table, index, 0, 1, next));
             items.addAll(page.items());
             if (page.lastKey() == null) {
                 return items;

@@ -88,7 +88,8 @@ public final class RegionMessages {
         if (state.key().sort() != null) {
             ValueEncoding.write(writer, state.key().sort());
         }
-        writer.writeBytes(state.item() == null ? new byte[0] : ItemEncoding.encode(state.item()));
+        writer.writeBytes(
+                state.item() == null ? new byte[0] : ItemEncoding.encode(ItemEncoding.inGeneration(state.item(), 0)));
         state.origin().write(writer);
     }
 

@@ -38,6 +38,7 @@ import software.amazon.awssdk.services.dynamodb.model.GetItemRequest;
  *   <li>{@code Partita_20261101.DescribeSchema}: {@code {"TableName": "t"}}; answers as GetItem does, with the attributes
  *       {@code schema}, {@code version}, {@code tags}, {@code order} if a key is ordered, and {@code fault} if the record is damaged.
  *   <li>{@code Partita_20261101.AlterSchema}: as PutItem, with the attributes {@code schema}, {@code version} and {@code name}.
+ *   <li>{@code Partita_20261101.ConvertItems}: the same with the attribute {@code conversion}.
  * </ul>
  */
 final class OwnOperations {
@@ -112,15 +113,22 @@ final class OwnOperations {
     }
 
     static void alterSchema(Nodes nodes, TableUpdate.Alter alter) {
-        Item item = Item.of(Map.of(
-                "schema", SchemaEncoding.encode(alter.schema()),
-                "version", AttributeValue.of(alter.version()),
-                "name", AttributeValue.of(alter.name())));
+        Map<String, AttributeValue> item = new HashMap<>(Map.of(
+                "schema",
+                SchemaEncoding.encode(alter.schema()),
+                "version",
+                AttributeValue.of(alter.version()),
+                "name",
+                AttributeValue.of(alter.name())));
+        if (alter.conversion() != null) {
+            item.put("conversion", alter.conversion().encode());
+        }
         nodes.call(
                 CallEffect.WRITE,
                 client -> client.putItem(request -> request.tableName(alter.table())
-                        .item(WireValues.of(item))
-                        .overrideConfiguration(OtherTarget.own("AlterSchema"))));
+                        .item(WireValues.of(Item.of(item)))
+                        .overrideConfiguration(
+                                OtherTarget.own(alter.conversion() == null ? "AlterSchema" : "ConvertItems"))));
     }
 
     /** Asks for a document about a table or about the whole store, in the shape of GetItem. */

@@ -379,9 +379,13 @@ public final class RemoteTableControl {
             checkTableChanges("renames tables");
         }
         TableDeclarations inCatalog = inCatalog(alter.table());
-        if (inCatalog == null) {
+        if (inCatalog == null && alter.conversion() != null) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, nodes.name() + " converts no items");
+        } else if (inCatalog == null) {
             alterItem(alter);
-        } else if (!alter.name().equals(alter.table()) && changesNothing(alter, inCatalog)) {
+        } else if (!alter.name().equals(alter.table())
+                && alter.conversion() == null
+                && changesNothing(alter, inCatalog)) {
             // This needs no permission for tags.
             OwnOperations.rename(nodes, alter.table(), alter.name());
         } else if (inCatalog.status().version() == 0) {

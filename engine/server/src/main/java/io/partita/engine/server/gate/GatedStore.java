@@ -3,6 +3,7 @@ package io.partita.engine.server.gate;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.ForeignTimes;
 import io.partita.engine.api.gate.Gate;
@@ -77,9 +78,15 @@ public final class GatedStore extends ForwardingStore {
     /** A new record would take the table from an ALTER TABLE that is under way. */
     private boolean needsMark(WriteRequest write) {
         TableDefinition table = isPlanned(write) ? null : store.knownDefinition(write.table());
-        return table != null
-                && ForeignTimes.after(write, table) != ForeignTimes.of(table)
-                && !table.rules().containsKey("change");
+        if (table == null || ForeignTimes.after(write, table) == ForeignTimes.of(table)) {
+            return false;
+        } else if (table.schema().admitsWrites()) {
+            throw new StoreException(
+                    ErrorCode.THROTTLED,
+                    "ALTER TABLE is changing the table " + table.name()
+                            + "; write a new spelling of times again when it has ended");
+        }
+        return !table.schema().isChanging();
     }
 
     private void markTimes(List<WriteRequest> writes) {

@@ -3,6 +3,9 @@ package io.partita.engine.server.table;
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.conversion.Conversion;
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
@@ -15,8 +18,12 @@ import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.Grant;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.AttributesShape;
 import io.partita.engine.server.wire.Member;
@@ -25,11 +32,14 @@ import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Replaces the schema record of a table by compare-and-set. The protocol does not know it. The request has the shape of
  * PutItem. Its item has the {@code schema}, the {@code version} that the caller has read, and a {@code name} if the table
  * gets a new one. Tags can change the same, so the caller needs the right to tag the table.
+ *
+ * <p>ConvertItems is the same with a {@code conversion}. It has a name of its own, so that an older server cannot overlook that.
  */
 final class AlterSchema implements Operation {
 
@@ -45,8 +55,10 @@ final class AlterSchema implements Operation {
     private final ItemStore store;
     private final RenameTable renames;
     private final Resources resources;
+    private final boolean converts;
 
-    AlterSchema(ItemStore store, RenameTable renames, Resources resources) {
+    AlterSchema(ItemStore store, RenameTable renames, Resources resources, boolean converts) {
+        this.converts = converts;
         this.store = store;
         this.renames = renames;
         this.resources = resources;
@@ -54,7 +66,7 @@ final class AlterSchema implements Operation {
 
     @Override
     public String name() {
-        return "AlterSchema";
+        return converts ? "ConvertItems" : "AlterSchema";
     }
 
     @Override
@@ -62,8 +74,12 @@ final class AlterSchema implements Operation {
         Parameters request = call.read(REQUEST);
         String table = request.require(TABLE_NAME);
         Map<String, AttributeValue> item = request.require(ITEM).checked();
-        TableUpdate.Alter alter = new TableUpdate.Alter(table, newName(item, table), schema(item), null, version(item));
+        TableUpdate.Alter alter = new TableUpdate.Alter(
+                table, newName(item, table), schema(item), null, version(item), converts ? conversion(item) : null);
         call.permission().require("TagResource", resources.table(table));
+        if (alter.conversion() != null) {
+            requireRights(call.permission(), table, alter.conversion());
+        }
         if (alter.name().equals(table)) {
             store.updateTable(checked(alter, store.describeTable(table)));
         } else {
@@ -71,6 +87,28 @@ final class AlterSchema implements Operation {
             renames.rename(call, table, alter.name(), now -> checked(alter, now));
         }
         return Answer.EMPTY;
+    }
+
+    /** A conversion needs what a rewrite of all items and indexes would need. */
+    private void requireRights(Permission permission, String table, Conversion conversion) {
+        String resource = resources.table(table);
+        if (Stream.of(Action.SCAN, Action.UPDATE_ITEM)
+                .anyMatch(action -> permission.grant(Access.of(action, resource)) != Grant.ALL_ITEMS)) {
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "A conversion of " + table + " needs Scan and UpdateItem on all of its items and attributes");
+        } else if (store.definition(table).indexes().stream()
+                .anyMatch(index -> !conversion.apply(index).equals(index))) {
+            permission.require("UpdateTable", resource);
+        }
+    }
+
+    private static Conversion conversion(Map<String, AttributeValue> item) {
+        try {
+            return Conversion.decode(new StoredMap(item).document("conversion"));
+        } catch (IllegalArgumentException malformed) {
+            throw ServiceException.validation("The conversion is invalid: " + malformed.getMessage());
+        }
     }
 
     private static TableUpdate checked(TableUpdate.Alter alter, TableDescription now) {

@@ -43,7 +43,8 @@ public final class TableOperations {
                 new TruncateTable(store, states, writer, resources),
                 renames,
                 new DescribeSchema(store, resources),
-                new AlterSchema(store, renames, resources));
+                new AlterSchema(store, renames, resources, false),
+                new AlterSchema(store, renames, resources, true));
         return operations;
     }
 }

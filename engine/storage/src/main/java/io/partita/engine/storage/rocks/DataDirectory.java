@@ -3,6 +3,7 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.file.OwnerAccess;
+import io.partita.engine.storage.OrderedStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -68,8 +69,7 @@ final class DataDirectory implements AutoCloseable {
             DirectoryLock lock = DirectoryLock.take(path, path.resolve(LOCK), false);
             try {
                 // Again, because it may have been another's turn in between.
-                if (!checkIsOurs(path, kind)
-                        || !(hasVersion(path, kind.version()) || hasVersion(path, kind.raised()))) {
+                if (!checkIsOurs(path, kind) || !hasVersion(path, kind.kept())) {
                     writeFormat(path, kind.version());
                 }
                 OwnerAccess.create(path.resolve(DATA));
@@ -129,7 +129,7 @@ final class DataDirectory implements AutoCloseable {
         }
         if (lines.size() < 2 || !kind.reads(lines.get(1))) {
             throw foreign("The data directory " + path + " has the format '" + String.join(", ", lines)
-                    + "', and this program reads only up to '" + kind.raised()
+                    + "', and this program reads only up to '" + kind.latest()
                     + "' here. Open it with the program that wrote it.");
         }
         return true;
@@ -145,16 +145,16 @@ final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static boolean hasVersion(Path path, String version) throws IOException {
-        return Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)
-                .contains(version);
+    private static boolean hasVersion(Path path, List<String> versions) throws IOException {
+        return versions.stream()
+                .anyMatch(Files.readString(path.resolve(FORMAT), StandardCharsets.ISO_8859_1)::contains);
     }
 
     /** See {@link io.partita.engine.storage.OrderedStore#raiseFormat}. */
-    void raiseFormat() {
+    void raiseFormat(OrderedStore.Format format) {
         try {
-            if (!isReadOnly() && !hasVersion(path, kind.raised())) {
-                writeFormat(path, kind.raised());
+            if (!isReadOnly() && !hasVersion(path, kind.versionsOf(format))) {
+                writeFormat(path, kind.versionsOf(format).get(0));
                 OwnerAccess.closeFiles(path);
             }
         } catch (IOException e) {

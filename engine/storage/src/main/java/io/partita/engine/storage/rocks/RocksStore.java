@@ -3,6 +3,7 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.OrderedReads;
+import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.UnloggedStore;
 import io.partita.engine.storage.WriteBatch;
@@ -201,11 +202,11 @@ public final class RocksStore implements UnloggedStore {
     }
 
     @Override
-    public synchronized void raiseFormat() {
+    public synchronized void raiseFormat(OrderedStore.Format format) {
         if (closed) {
             throw unavailable();
         }
-        directory.raiseFormat();
+        directory.raiseFormat(format);
     }
 
     @Override

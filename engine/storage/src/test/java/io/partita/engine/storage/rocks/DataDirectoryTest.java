@@ -66,18 +66,24 @@ class DataDirectoryTest {
     void refusesAVersionThatItDoesNotKnow() throws IOException {
         Path directory = parent.resolve("later");
         OrderedStores.at(directory).close();
-        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 4\n");
-        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 3'");
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 5\n");
+        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 4'");
     }
 
     @Test
     void aRaisedFormatStays() {
         Path directory = parent.resolve("ordered");
         try (OrderedStore store = OrderedStores.at(directory)) {
-            store.raiseFormat();
+            store.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
         }
         OrderedStores.at(directory).close();
         assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 3\n");
+        try (OrderedStore store = OrderedStores.at(directory)) {
+            store.raiseFormat(OrderedStore.Format.CONVERSIONS);
+            store.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
+        }
+        OrderedStores.at(directory).close();
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 4\n");
     }
 
     @Test

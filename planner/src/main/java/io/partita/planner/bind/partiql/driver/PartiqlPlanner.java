@@ -24,6 +24,7 @@ import io.partita.planner.bind.write.WritePredicate;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -72,8 +73,11 @@ public final class PartiqlPlanner {
         }
         ParsedStatement parsed = ParsedStatement.of(statement, binding);
         boolean writes = !(statement instanceof Statement.QueryStatement);
-        SqlTable table = session.checked(
-                session.catalog().settled(session.catalog().table(parsed.table()), writes, session.options()));
+        SqlTable table = session.checked(session.catalog()
+                .settled(
+                        session.catalog().table(parsed.table()),
+                        writes ? TableIntent.WRITE : TableIntent.READ,
+                        session.options()));
         return statement instanceof Statement.QueryStatement query
                 ? new BoundStatement.Queried(read(query.query(), table, parsed.index()))
                 : write(statement, table.writable(statement.position()));

@@ -1,8 +1,10 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
@@ -30,12 +32,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What a change works with, and the requests that all its steps make. */
-record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads) {
+record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads, OpenWriters writers) {
     private static final int FIRST_PAGE_ROWS = 64;
     private static final int MOST_PAGE_ROWS = 500;
+
+    /** A table up to this size is checked or rewritten in a fraction of a second. Tests set it. */
+    private static final long FEW_ROWS = Long.getLong("partita.fewRows", 1_000);
+
+    private static final long FEW_BYTES = 4 << 20;
+
+    /** Whether other clients should go on while the rows of a table are checked or changed. */
+    boolean worksOnline(SqlTable table) {
+        TableDescription.Size size = table.description().size();
+        return store().capabilities().hasGate()
+                && (size.items() > FEW_ROWS || size.bytes() > FEW_BYTES)
+                && !table.definition().settings().replication().isGlobal();
+    }
 
     ItemStore store() {
         return reads.store();
@@ -64,13 +80,18 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
 
     /** Replaces the name and the schema of a table, unless another client has changed it. */
     TableDescription alter(SqlTable table, String name, TableSchema schema) {
+        return alter(table, name, schema, null);
+    }
+
+    TableDescription alter(SqlTable table, String name, TableSchema schema, @Nullable Conversion conversion) {
         try {
             return store().updateTable(new TableUpdate.Alter(
                     table.name(),
                     name,
                     schema,
                     null,
-                    table.description().schemaStatus().version()));
+                    table.description().schemaStatus().version(),
+                    conversion));
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.RESOURCE_IN_USE && !name.equals(table.name())) {
                 throw QueryException.of(
@@ -145,7 +166,23 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
      * @param task what the progress is called
      */
     void forEachPage(SqlTable table, String task, ChangeLease lease, Consumer<List<Item>> action) {
-        ReadOptions options = ReadOptions.DEFAULT.withConsistent(true);
+        anyPage(table, null, task, lease, rows -> {
+            action.accept(rows);
+            return false;
+        });
+    }
+
+    /** Whether a row meets a condition, which the store tests. */
+    boolean hasRow(SqlTable table, Condition condition, ChangeLease lease) {
+        return anyPage(table, condition, "checking " + table.name(), lease, rows -> {
+            checkBudget(table.name(), 1);
+            return !rows.isEmpty();
+        });
+    }
+
+    private boolean anyPage(
+            SqlTable table, @Nullable Condition filter, String task, ChangeLease lease, Predicate<List<Item>> test) {
+        ReadOptions options = ReadOptions.DEFAULT.withConsistent(true).withFilter(filter);
         int pageRows = FIRST_PAGE_ROWS;
         long rows = 0;
         do {
@@ -154,8 +191,10 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
             long began = nanoTime();
             Page page = store().scan(new ScanRequest(table.name(), null, 0, 1, options.withLimit(pageRows)));
             execution().addRequest(page.consumed(), page.scannedCount(), page.count());
-            action.accept(page.items());
-            rows += page.count();
+            if (test.test(page.items())) {
+                return true;
+            }
+            rows += page.scannedCount();
             boolean isQuick = nanoTime() - began < lease.renewal().toNanos() / 2;
             pageRows = isQuick ? Math.min(MOST_PAGE_ROWS, 4 * pageRows) : Math.max(1, pageRows / 2);
             execution()
@@ -167,7 +206,11 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads)
                                     : Math.max(
                                             rows + 1, table.description().size().items())));
             options = options.startingAfter(page.lastKey());
+            if (rows > MOST_PAGE_ROWS) {
+                writers.release();
+            }
         } while (options.startKey() != null);
+        return false;
     }
 
     /** As {@link #forEachPage}, for a change that can still be undone. */

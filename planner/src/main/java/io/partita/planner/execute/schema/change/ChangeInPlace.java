@@ -11,7 +11,9 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.write.constraint.Guards;
+import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.AddedIndex;
 import io.partita.planner.model.constraint.PendingChange;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -122,19 +125,25 @@ final class ChangeInPlace {
     }
 
     private boolean readsRows() {
-        return rewrite.dependsOnRows() || !built.isEmpty() || !added.isEmpty() || !staged.isEmpty();
+        return rewrite.dependsOnRows(
+                        context.worksOnline(before) ? conversion.constants().keySet() : Set.of())
+                || !built.isEmpty()
+                || !added.isEmpty()
+                || !staged.isEmpty();
     }
 
     /**
      * Makes the change.
      *
      * @param capacity what the statement asks for its new indexes, by name
+     * @param isConcurrent whether writers may be held to a unique constraint before the rows are known to keep it
      * @param violations receives each broken constraint; it throws to take the change back
      * @return the indexes that are yet to be added
      */
     List<IndexDefinition> run(
             List<PendingChange.Follower> followers,
             Map<String, CapacityPlan> capacity,
+            boolean isConcurrent,
             Runnable whenHeld,
             BiConsumer<String, QueryException> violations) {
         Steps steps = committed(followers, capacity);
@@ -150,8 +159,15 @@ final class ChangeInPlace {
                 && steps.discarded().isEmpty()
                 && RelatedTables.parents(before.rules(), before.name())
                         .equals(RelatedTables.parents(target.rules(), target.name()));
+        boolean isOnline = admitsWrites(steps, isConcurrent);
+        if (!(isRecordAlone || isOnline) || !isAkin()) {
+            awaitWriters(() -> {});
+        }
         if (isRecordAlone) {
             alterRecord(steps);
+        } else if (isOnline) {
+            ChangeLease lease = new ChangeLease(context, before, true);
+            new ChangeOutcome(settling).run(lease, target.name(), () -> runOnline(lease, steps, violations));
         } else {
             // Other clients of a document table go on writing while it only gets defaults.
             boolean isExclusive = (before.isSqlTable()
@@ -168,6 +184,76 @@ final class ChangeInPlace {
             });
         }
         return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
+    }
+
+    private boolean isAkin() {
+        return SchemaKinship.newColumns(before.definition(), target.definition())
+                .isPresent();
+    }
+
+    /** A writer that builds missing guards would wait for its own transaction. */
+    private void awaitWriters(Runnable meanwhile) {
+        if (!before.rules().lackGuards(before.description().created())) {
+            context.writers().await(OpenWriters.locks(before, target.rules()), meanwhile);
+        }
+    }
+
+    /** Whether the change only adds or validates rules that writers can keep first, while the older rows follow. */
+    private boolean admitsWrites(Steps steps, boolean isConcurrent) {
+        List<TableConstraint> former = before.rules().constraints();
+        return readsRows()
+                && context.worksOnline(before)
+                && target.name().equals(before.name())
+                && target.definition().columns().equals(before.definition().columns())
+                && target.rules().constraints().containsAll(former)
+                && !steps.changeRows()
+                && steps.droppedIndexes().isEmpty()
+                && steps.followers().isEmpty()
+                && steps.discarded().isEmpty()
+                && rewrite.required().isEmpty()
+                && (isConcurrent
+                        || rewrite.checked().stream()
+                                .allMatch(name -> before.rules().named(name).isPresent()));
+    }
+
+    private void runOnline(ChangeLease lease, Steps steps, BiConsumer<String, QueryException> violations) {
+        TableSchema interim = withoutNewLookups();
+        if (!isAkin()) {
+            lease.hold(undoing(false));
+        }
+        try {
+            introduce(lease, steps);
+            lease.admitWrites(undoing(true), interim);
+            IndexWork.requireSame(before, lease.table());
+            context.writers().release();
+            RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
+            HiddenKeyFill keys = new HiddenKeyFill(context, lease, target, added);
+            context.forEachPageWithinBudget(before, "checking " + before.name(), lease, rows -> {
+                audit.accept(rows);
+                keys.accept(rows);
+            });
+            audit.checkParents(before, UnaryOperator.identity());
+            if (!interim.equals(steps.schema())) {
+                awaitWriters(lease::keep);
+            }
+        } catch (QueryException | StoreException failure) {
+            completion.undo(lease, () -> undoing(true), failure);
+            throw failure;
+        }
+        lease.end(steps.schema(), true);
+    }
+
+    /** No query may find rows by guards that are still incomplete. */
+    private TableSchema withoutNewLookups() {
+        TableRules rules = target.rules();
+        return rules.withConstraints(
+                        rules.constraints().stream()
+                                .map(each -> built.contains(each) && each instanceof TableConstraint.Unique unique
+                                        ? unique.withUnindexed(false)
+                                        : each)
+                                .toList(),
+                        rules.lastId())
+                .in(target.definition().schema());
     }
 
     /** Switches and plain indexes need no permission for the schema. */
@@ -248,18 +334,7 @@ final class ChangeInPlace {
         try {
             IndexWork.requireSame(before, lease.table());
             whenHeld.run();
-            if (!keepsGuards && target.rules().guards() != null) {
-                context.createIfAbsent(
-                        lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
-            }
-            Set<String> parents = RelatedTables.parents(target.rules(), target.name());
-            parents.removeIf(parent -> !steps.announces()
-                    && before.rules().all(TableConstraint.ForeignKey.class).stream()
-                            .anyMatch(key -> key.parent().equals(parent))
-                    && built.stream()
-                            .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
-                                    && key.parent().equals(parent)));
-            completion.related().announce(lease, target.name(), target.rules(), parents);
+            introduce(lease, steps);
             if (readsRows()) {
                 RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
                 context.forEachPageWithinBudget(
@@ -272,6 +347,22 @@ final class ChangeInPlace {
             completion.undo(lease, () -> undoing(hasWritten), failure);
             throw failure;
         }
+    }
+
+    /** Creates the guard table, and tells the parents. */
+    private void introduce(ChangeLease lease, Steps steps) {
+        if (!keepsGuards && target.rules().guards() != null) {
+            context.createIfAbsent(
+                    lease, TableDefinition.of(target.rules().guards().name(), Guards.KEY));
+        }
+        Set<String> parents = RelatedTables.parents(target.rules(), target.name());
+        parents.removeIf(parent -> !steps.announces()
+                && before.rules().all(TableConstraint.ForeignKey.class).stream()
+                        .anyMatch(key -> key.parent().equals(parent))
+                && built.stream()
+                        .noneMatch(each -> each instanceof TableConstraint.ForeignKey key
+                                && key.parent().equals(parent)));
+        completion.related().announce(lease, target.name(), target.rules(), parents);
     }
 
     private void stage(ChangeLease lease, List<Item> rows, RowAudit audit) {

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.Fence;
@@ -48,6 +49,10 @@ final class ChangeLease implements Fence, AutoCloseable {
     private final boolean isStored;
     private SqlTable table;
     private @Nullable Steps steps;
+
+    /** What other clients may not store while they are admitted; null while they wait. */
+    private @Nullable List<String> reserved;
+
     private Stage stage = Stage.PREPARING;
     private boolean isLost;
     private long heartbeat;
@@ -119,15 +124,53 @@ final class ChangeLease implements Fence, AutoCloseable {
 
     /** The same with another name or schema meanwhile. */
     void hold(Steps next, String name, TableSchema schema) {
+        reserved = null;
         if (isStored) {
-            alter(next, name, schema, false);
+            alter(next, name, schema, false, null);
         }
         steps = next;
     }
 
+    /** Holds the table only against other definitions, while all clients write by this schema. */
+    void admitWrites(Steps next, TableSchema schema) {
+        reserved = List.of();
+        alter(next, table.name(), schema, false, null);
+    }
+
+    /** The same before a conversion gives columns these names. Returns false, and changes nothing, if the store would refuse any conversion. */
+    boolean reserve(List<String> names, Steps next) {
+        reserved = names;
+        return convert(Conversion.NONE, next, table.definition().schema(), false);
+    }
+
+    /**
+     * Has the store convert all rows in one write of the record. Returns false if it cannot, or not for this user.
+     *
+     * @param commits whether that write decides for the change
+     */
+    boolean convert(Conversion conversion, Steps next, TableSchema schema, boolean commits) {
+        try {
+            alter(next, table.name(), schema, commits, conversion);
+            return true;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED && failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    boolean isTaken() {
+        return steps != null;
+    }
+
+    boolean admitsWrites() {
+        return reserved != null;
+    }
+
     /** Decides for the change: from this write on, any client finishes it by these steps. */
     void commit(Steps next, String name) {
-        alter(next, name, isStored ? table.definition().schema() : next.schema(), true);
+        alter(next, name, isStored ? table.definition().schema() : next.schema(), true, null);
     }
 
     /** Decides against a change after all, because the step that would make it final was refused. */
@@ -145,7 +188,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     void end(TableSchema schema, boolean commits) {
         awaitExclusive();
         if (!schema.equals(table.definition().schema())) {
-            alter(null, table.name(), schema, commits);
+            alter(null, table.name(), schema, commits, null);
         }
         steps = null;
     }
@@ -155,9 +198,10 @@ final class ChangeLease implements Fence, AutoCloseable {
         steps = null;
     }
 
-    private void alter(@Nullable Steps next, String name, TableSchema schema, boolean commits) {
+    private void alter(
+            @Nullable Steps next, String name, TableSchema schema, boolean commits, @Nullable Conversion conversion) {
         boolean takesTable = isStored && steps == null;
-        record(next, schema, commits, held -> context.alter(table, name, held));
+        record(next, schema, commits, held -> context.alter(table, name, held, conversion));
         if (takesTable) {
             outlast(table.fence().delay());
         }
@@ -197,7 +241,7 @@ final class ChangeLease implements Fence, AutoCloseable {
 
     private TableSchema holding(TableSchema schema, long beat, Steps next) {
         return TableRules.of(schema)
-                .withChange(new PendingChange(owner, beat, next))
+                .withChange(new PendingChange(owner, beat, next, reserved))
                 .in(schema);
     }
 
@@ -242,7 +286,7 @@ final class ChangeLease implements Fence, AutoCloseable {
     void keep() {
         awaitExclusive();
         if (isStored && context.nanoTime() - renewedAt >= renewal().toNanos()) {
-            hold(steps());
+            alter(steps(), table.name(), table.definition().schema(), false, null);
         }
     }
 
@@ -281,6 +325,8 @@ final class ChangeLease implements Fence, AutoCloseable {
                 && change.steps().equals(steps)) {
             stage = Stage.COMMITTED;
         }
+        // Writers wait again, and so the next one ends the change.
+        reserved = null;
         return context.alter(
                 now, now.name(), holding(now.definition().schema(), PendingChange.RELEASED, change.steps()));
     }

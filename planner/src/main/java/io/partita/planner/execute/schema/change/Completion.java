@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
@@ -14,6 +15,8 @@ import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.CapacityPlan;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,7 +38,7 @@ record Completion(ChangeContext context, RelatedTables related) {
             emptyGuards(lease, rules);
         }
         steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
-        if (steps.changeRows()) {
+        if (steps.changeRows() && !convert(lease, steps)) {
             context.forEachPage(
                     lease.table(),
                     "rewriting " + name,
@@ -45,6 +48,15 @@ record Completion(ChangeContext context, RelatedTables related) {
         }
         if (!isDropped || !steps.announces()) {
             relate(lease, steps, isDropped ? Set.of() : RelatedTables.parents(rules, name));
+        }
+        if (steps.sweeps()
+                && !commits
+                && steps.addedIndexes().isEmpty()
+                && lease.isStored()
+                && context.worksOnline(lease.table())) {
+            // No writer needs the guards that are left over.
+            lease.admitWrites(Steps.undoing(List.of(), true, steps.discarded(), steps.schema()), steps.schema());
+            context.writers().release();
         }
         TableSchema schema = rules.guards() == null || isDropped
                 ? steps.schema()
@@ -64,6 +76,17 @@ record Completion(ChangeContext context, RelatedTables related) {
         } else {
             lease.end(schema, commits);
         }
+    }
+
+    /** Returns false if the rows have to be rewritten one by one. */
+    private boolean convert(ChangeLease lease, Steps steps) {
+        return steps.staged().isEmpty()
+                && context.worksOnline(lease.table())
+                && lease.convert(
+                        new Conversion(Map.of(), Set.copyOf(steps.removed()), steps.fills()),
+                        steps.withoutRows(),
+                        lease.table().definition().schema(),
+                        false);
     }
 
     private void add(ChangeLease lease, String table, AddedIndex index) {
@@ -118,11 +141,24 @@ record Completion(ChangeContext context, RelatedTables related) {
 
     /** Takes a change back after it has failed before its commit. If that fails too, the next writer of the table does it. */
     void undo(ChangeLease lease, Supplier<Steps> steps, RuntimeException cause) {
-        if (lease.isLost() || lease.stage() != ChangeLease.Stage.PREPARING) {
+        if (!lease.isTaken() || lease.isLost() || lease.stage() != ChangeLease.Stage.PREPARING) {
             return;
         }
         try {
-            lease.hold(steps.get());
+            if (!lease.admitsWrites()) {
+                lease.hold(steps.get());
+            } else if (!lease.table()
+                    .rules()
+                    .withChange(null)
+                    .equals(TableRules.of(steps.get().schema()))) {
+                // The open transactions have written by the rules that now go.
+                context.writers()
+                        .outwait(
+                                OpenWriters.locks(
+                                        lease.table(), TableRules.of(steps.get().schema())),
+                                lease::keep);
+                lease.hold(steps.get());
+            }
             complete(lease);
         } catch (QueryException | StoreException failure) {
             cause.addSuppressed(failure);

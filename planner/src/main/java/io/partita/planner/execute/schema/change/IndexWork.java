@@ -70,6 +70,7 @@ record IndexWork(ChangeContext context, Fence fence) {
 
     /** Returns false if the table has an index of that name already. */
     boolean add(String table, IndexDefinition index, CapacityPlan capacity) {
+        context.writers().release();
         IndexProgress progress = new IndexProgress(context, table, index.name());
         TableDescription built = progress.apply(
                 () -> update(new TableUpdate.AddIndex(table, index, capacity.change()), index.name(), true));

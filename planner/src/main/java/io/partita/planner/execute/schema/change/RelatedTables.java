@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange.Follower;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import java.time.Duration;
 import java.util.Collections;
@@ -93,7 +94,7 @@ record RelatedTables(ChangeContext context, Settling settling) {
     /** Returns for how long other clients may go on writing by the former rules. */
     private Duration change(Fence fence, String name, UnaryOperator<TableRules> change) {
         return SchemaAttempts.repeat(() -> {
-            SqlTable table = settling.idle(name, true);
+            SqlTable table = settling.idle(name, TableIntent.DEFINE);
             TableRules rules = table == null
                     ? TableRules.NONE
                     : TableRules.of(table.definition().schema());

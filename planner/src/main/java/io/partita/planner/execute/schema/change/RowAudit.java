@@ -1,6 +1,7 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
@@ -12,6 +13,7 @@ import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.execute.write.constraint.Reference;
 import io.partita.planner.execute.write.constraint.UniqueKey;
 import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.execute.write.transaction.MergedWrite;
 import io.partita.planner.execute.write.transaction.StoredItems;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyParts;
@@ -28,7 +30,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the existing rows of a table against constraints, and writes the guards and links that these lack. For one thread. */
 final class RowAudit {
+
+    /** A row that is written all the time counts as broken after so many looks. */
+    private static final int MOST_LOOKS = 5;
+
     private final ChangeContext context;
     private final ChangeLease lease;
     private final SqlTable target;
@@ -125,7 +133,8 @@ final class RowAudit {
         for (int i = 0; i < valued.size(); i++) {
             StoreException taken = refusals.get(i);
             if (taken != null
-                    && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))) {
+                    && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))
+                    && (!lease.admitsWrites() || isStillTaken(constraint, parts, valued.get(i)))) {
                 violations.accept(
                         constraint.name(), ConstraintErrors.duplicate(target, constraint.name(), parts, valued.get(i)));
                 ItemId guard = Guards.of(target).guard(constraint, parts.known(valued.get(i)));
@@ -137,6 +146,55 @@ final class RowAudit {
         if (!sharing.isEmpty()) {
             context.send(lease, List.copyOf(sharing));
         }
+    }
+
+    /**
+     * Looks again at a value whose guard another row had, because writers may have changed both rows. The row takes over a guard that
+     * is left behind. Whoever gets a value replaces its guard, so two rows that have it under the same guard have had it at the same time.
+     */
+    private boolean isStillTaken(TableConstraint constraint, KeyParts parts, Item row) {
+        ItemId place = Guards.of(target).guard(constraint, parts.known(row));
+        StoredItems now = new StoredItems(context.store());
+        Predicate<PrimaryKey> hasValue =
+                key -> Objects.equals(parts.known(now.take(new ItemId(target.name(), key))), parts.known(row));
+        while (true) {
+            context.execution().checkRunning();
+            Item guard = now.take(place);
+            if (!hasValue.test(key(row)) || (guard != null && Guards.row(guard).equals(key(row)))) {
+                return false;
+            } else if (guard == null || !hasValue.test(Guards.row(guard))) {
+                WriteOptions asRead =
+                        WriteOptions.onlyIf(MergedWrite.asRead(Guards.KEY, guard, Set.of(GuardItems.WRITE)));
+                context.send(
+                        lease,
+                        List.of(Guards.put(
+                                place, key(row), context.catalog().randomUuid().getLeastSignificantBits(), asRead)));
+            } else if (guard.equals(now.take(place))) {
+                return true;
+            }
+        }
+    }
+
+    /** Whether a row breaks a rule. While writers go on, that counts only if it does so again, and stays as it is meanwhile. */
+    private boolean breaks(
+            Item row,
+            Function<ItemId, @Nullable Item> reader,
+            BiPredicate<Item, Function<ItemId, @Nullable Item>> isBroken) {
+        boolean seemsBroken = isBroken.test(row, reader);
+        if (!seemsBroken || !lease.admitsWrites()) {
+            return seemsBroken;
+        }
+        StoredItems now = new StoredItems(context.store());
+        ItemId id = new ItemId(target.name(), key(row));
+        Item seen = now.take(id);
+        for (int looks = 1; seen != null && isBroken.test(seen, now::take); looks++) {
+            Item next = now.take(id);
+            if (seen.equals(next) || looks == MOST_LOOKS) {
+                return true;
+            }
+            seen = next;
+        }
+        return false;
     }
 
     private void link(Reference reference, List<Item> rows) {
@@ -193,7 +251,7 @@ final class RowAudit {
                                 .flatMap(row -> key.otherPlaces(row, arguments).stream())
                                 .map(place));
                 rows.stream()
-                        .filter(row -> key.isSpeltOtherwise(row, reader, arguments))
+                        .filter(row -> breaks(row, reader, (seen, rest) -> key.isSpeltOtherwise(seen, rest, arguments)))
                         .forEach(row -> violations.accept(key.name(), key.duplicate(row)));
             }
             for (Reference reference : references) {
@@ -209,7 +267,11 @@ final class RowAudit {
                                 .filter(Objects::nonNull)
                                 .map(place));
                 children.stream()
-                        .filter(row -> reference.findParent(row, reader, arguments) == null)
+                        .filter(row -> breaks(
+                                row,
+                                reader,
+                                (seen, rest) -> reference.valuesOfChild(seen) != null
+                                        && reference.findParent(seen, rest, arguments) == null))
                         .forEach(row ->
                                 violations.accept(reference.key().name(), ConstraintErrors.orphan(reference, row)));
             }

@@ -10,6 +10,7 @@ import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.time.Duration;
@@ -30,16 +31,15 @@ record Settling(ChangeContext context) {
     }
 
     /**
-     * The table when no change holds it, or null if there is no such table then.
+     * The table when no change holds it for this intent, or null if there is no such table then.
      *
-     * @param writes whether a change counts that only checks the rows
      * @throws QueryException LOCK_NOT_AVAILABLE after the lock time-out
      */
     @Nullable
-    SqlTable idle(String name, boolean writes) {
+    SqlTable idle(String name, TableIntent intent) {
         return await(
                 name,
-                writes,
+                intent,
                 Collections.max(List.of(
                         context.execution().options().transactions().lockTimeout(),
                         ChangeLease.duration(context.catalog()).plusSeconds(1))));
@@ -48,10 +48,10 @@ record Settling(ChangeContext context) {
     /** Waits for the end of a change that this client has committed, for as long as the statement may run. */
     void awaitEnd(String name) {
         context.execution().checkRunning();
-        await(name, false, ChronoUnit.FOREVER.getDuration());
+        await(name, TableIntent.READ, ChronoUnit.FOREVER.getDuration());
     }
 
-    private @Nullable SqlTable await(String name, boolean writes, Duration patience) {
+    private @Nullable SqlTable await(String name, TableIntent intent, Duration patience) {
         Contention contention = new Contention(context.reads().workers().pause(), context.execution(), patience);
         while (true) {
             SqlTable table = context.describe(name);
@@ -69,7 +69,8 @@ record Settling(ChangeContext context) {
                 if (context.describe(name) == null) {
                     return null;
                 }
-            } else if (change == null || !(writes || change.steps().hidesRows())) {
+            } else if (change == null
+                    || !(change.holdsUp(intent) || (intent == TableIntent.WRITE && mayTakeOver(held)))) {
                 if (change == null) {
                     context.catalog().leases().forget(name);
                 }

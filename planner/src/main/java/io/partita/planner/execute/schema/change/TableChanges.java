@@ -15,10 +15,12 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.execute.write.constraint.ConstraintErrors;
+import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.model.catalog.AlteredColumns;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.FilledColumns;
 import io.partita.planner.model.catalog.MixedTimes;
+import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
@@ -26,6 +28,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -64,28 +67,37 @@ public final class TableChanges {
     /** A constraint or a NOT NULL column, and what is wrong with a row. */
     public record Violation(String rule, String message) {}
 
-    public TableChanges(SqlCatalog catalog, InstantSource clock, ReadContext reads) {
-        this.context = new ChangeContext(catalog, clock, reads);
+    public TableChanges(SqlCatalog catalog, InstantSource clock, ReadContext reads, Supplier<TransactionLocks> owners) {
+        this.context = new ChangeContext(catalog, clock, reads, new OpenWriters(owners, reads));
         this.settling = new Settling(context);
         this.completion = settling.completion();
         this.outcome = new ChangeOutcome(settling);
     }
 
     /** Does what {@link TableUpkeep#settle} says. */
-    public void settle(String name, boolean writes) {
+    public void settle(String name, TableIntent intent) {
         SchemaAttempts.repeat(() -> {
-            SqlTable table = settling.idle(name, writes);
+            SqlTable table = settling.idle(name, intent);
             return table != null
-                            && writes
+                            && intent != TableIntent.READ
                             && table.rules().lackGuards(table.description().created())
-                    ? rebuild(table, false)
+                    ? rebuild(table.rules().change() == null ? table : existing(name), false)
                     : List.<Violation>of();
         });
     }
 
     /** Builds the guards and hidden attributes of a table again, and lists the rows that break its constraints. */
     public List<Violation> check(String name) {
-        return SchemaAttempts.repeat(() -> rebuild(new TimeSurvey(context).run(existing(name)), true));
+        try {
+            return SchemaAttempts.repeat(() -> rebuild(new TimeSurvey(context).run(existing(name)), true));
+        } finally {
+            releaseLocks();
+        }
+    }
+
+    /** Ends the locks that a definition has taken against open transactions. */
+    public void releaseLocks() {
+        context.writers().release();
     }
 
     /** The table as the store has it now, or null. Unlike the catalog, this does not try to recover a missing table. */
@@ -99,7 +111,7 @@ public final class TableChanges {
     }
 
     private SqlTable existing(String name) {
-        SqlTable table = settling.idle(name, true);
+        SqlTable table = settling.idle(name, TableIntent.DEFINE);
         if (table == null) {
             throw QueryException.unknownTable(name);
         }
@@ -145,7 +157,7 @@ public final class TableChanges {
                         .withConstraints(renumbered, ids.get())
                         .in(before.definition().schema()));
         new ChangeInPlace(context, settling, before, after, rewrite, checks)
-                .run(List.of(), Map.of(), () -> {}, (rule, violation) -> {
+                .run(List.of(), Map.of(), false, () -> {}, (rule, violation) -> {
                     if (violations.size() < MOST_VIOLATIONS) {
                         violations.add(new Violation(rule, String.valueOf(violation.getMessage())));
                     }
@@ -181,7 +193,11 @@ public final class TableChanges {
         TableDefinition after = AlteredColumns.record(
                 before,
                 context.catalog().isOnCurrentEngine()
-                        ? FilledColumns.record(before.definition(), planned, plan.keptColumns(), rows::fills)
+                        ? FilledColumns.record(
+                                before.definition(),
+                                rows.altered().isEmpty() ? planned : SchemaKinship.severed(planned),
+                                plan.keptColumns(),
+                                rows::fills)
                         : planned,
                 rows.altered());
         if (RowRewrite.movesRows(
@@ -191,11 +207,14 @@ public final class TableChanges {
                 TableRules.of(after.schema()).packed(),
                 rows.renamed(),
                 rows.computed().keySet())) {
+            context.writers().await(OpenWriters.locks(before, TableRules.of(after.schema())), () -> {});
             new TableMove(context, settling).run(before, after, rows, plan.followers(), whenHeld);
+            return;
+        } else if (new OnlineRenaming(settling, plan, after).tryRun(whenHeld)) {
             return;
         }
         List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)
-                .run(plan.followers(), plan.indexCapacity(), whenHeld, (rule, violation) -> {
+                .run(plan.followers(), plan.indexCapacity(), plan.isConcurrent(), whenHeld, (rule, violation) -> {
                     throw violation.code() == QueryErrorCode.DUPLICATE_KEY
                                     && rows.computed().isEmpty()
                             ? ConstraintErrors.amongExistingRows(violation, rule, after.name())
@@ -259,6 +278,7 @@ public final class TableChanges {
             context.store().createTable(definition);
             return;
         }
+
         Steps settled = Steps.settling(List.of(), List.of(), definition.schema());
         Steps dropping = Steps.dropping(TableMove.withGuards(rules, name), definition.schema());
         ChangeLease lease = new ChangeLease(
@@ -271,6 +291,7 @@ public final class TableChanges {
                 if (rows != null) {
                     fill(lease, rows);
                 }
+                context.writers().await(OpenWriters.locks(RelatedTables.parents(rules, name)), lease::keep);
                 completion.complete(lease, settled, true);
             } catch (QueryException | StoreException failure) {
                 completion.undo(lease, () -> dropping, failure);
@@ -316,13 +337,14 @@ public final class TableChanges {
     public void drop(String name, List<PendingChange.Follower> followers) {
         // The statement may have dropped other tables, so it cannot be planned again.
         SchemaAttempts.repeat(() -> {
-            drop(name, settling.idle(name, true), followers);
+            drop(name, settling.idle(name, TableIntent.DEFINE), followers);
             return name;
         });
     }
 
     private void drop(String name, @Nullable SqlTable table, List<PendingChange.Follower> followers) {
         if (table != null && !table.definition().settings().deletionProtected()) {
+            context.writers().await(OpenWriters.locks(table, TableRules.NONE), () -> {});
             completion.related().follow(table.fence(), followers);
             TableRules rules = table.rules().lackGuards(table.description().created())
                     ? table.rules().withGuards(null)
@@ -355,11 +377,15 @@ public final class TableChanges {
         if (context.hasBudget()) {
             names.forEach(name -> Truncation.checkBudget(context, existing(name)));
         }
+        context.writers().await(OpenWriters.locks(names), () -> {});
         Map<String, ChangeLease> leases = new LinkedHashMap<>();
         try {
             for (String name : names) {
                 SqlTable table = context.catalog()
-                        .settled(existing(name), true, context.execution().options());
+                        .settled(
+                                existing(name),
+                                TableIntent.DEFINE,
+                                context.execution().options());
                 if (table.rules().guards() != null || !table.rules().referrers().isEmpty()) {
                     leases.put(name, new ChangeLease(context, table, true));
                     leases.get(name)

@@ -19,6 +19,7 @@ import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -118,7 +119,7 @@ record TableMove(ChangeContext context, Settling settling) {
         if (successor == null || !isComplete(successor)) {
             return;
         }
-        settling.idle(name, true);
+        settling.idle(name, TableIntent.DEFINE);
         SqlTable left = settling.successor(name);
         if (left != null
                 && left.description().created().equals(successor.description().created())) {

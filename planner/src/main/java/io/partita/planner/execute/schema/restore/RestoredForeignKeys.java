@@ -14,6 +14,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RestoredRules;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution.Warning;
@@ -154,7 +155,7 @@ record RestoredForeignKeys(SqlCatalog catalog, ReadContext reads, TableChanges c
             return keys.stream().anyMatch(ForeignKey::isEnforced);
         }
         if (rules.change() != null) {
-            changes.settle(name, true);
+            changes.settle(name, TableIntent.DEFINE);
             throw StoreException.schemaChanged(name);
         }
         List<TableConstraint> constraints = new ArrayList<>(rules.constraints());

@@ -14,6 +14,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.RestoredRules;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -75,7 +76,7 @@ public final class TableAdoption {
             adoptParents(name);
             // Building the guards of a child changes the record of this table, which would fail a transaction that has
             // begun to write it.
-            resumeChildren(name).forEach(child -> changes.settle(child, true));
+            resumeChildren(name).forEach(child -> changes.settle(child, TableIntent.DEFINE));
         }
     }
 

@@ -18,6 +18,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RestoredRules;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -178,7 +179,7 @@ public final class TableRestore {
                 .map(ForeignKey::name)
                 .toList();
         if (keys.isEmpty()) {
-            changes.settle(name, true);
+            changes.settle(name, TableIntent.DEFINE);
             return;
         }
         changes.check(name).stream()

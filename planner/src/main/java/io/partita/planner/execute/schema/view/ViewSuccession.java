@@ -12,6 +12,7 @@ import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.catalog.ViewSuccessor;
 import io.partita.planner.model.catalog.ViewSuccessor.Mark;
 import io.partita.planner.model.catalog.ViewTable;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
@@ -144,13 +145,14 @@ public final class ViewSuccession {
     /** The definition of a table when no change holds it. */
     private TableDefinition idle(String name) {
         SqlTable now = catalog.of(store.describeTable(name));
-        return catalog.settled(now, now.rules().change() != null, options).definition();
+        return catalog.settled(now, now.rules().change() != null ? TableIntent.DEFINE : TableIntent.READ, options)
+                .definition();
     }
 
     /** Removes the successors after a refused change. Any that stay are harmless, but keep their views out of the cache. */
     private void withdraw(String table, QueryException refusal) {
         try {
-            if (catalog.exactly(table) instanceof SqlTable now && !now.isUnsettled(true)) {
+            if (catalog.exactly(table) instanceof SqlTable now && !now.isUnsettled(TableIntent.DEFINE)) {
                 conclude(table);
             }
         } catch (QueryException | StoreException failure) {
@@ -200,8 +202,9 @@ public final class ViewSuccession {
 
     /** The table when no change holds it, if it has this mark then; otherwise null. */
     private @Nullable SqlTable marked(Mark mark) {
-        SqlTable table =
-                catalog.exactly(mark.table()) instanceof SqlTable found ? catalog.settled(found, true, options) : null;
+        SqlTable table = catalog.exactly(mark.table()) instanceof SqlTable found
+                ? catalog.settled(found, TableIntent.DEFINE, options)
+                : null;
         return table != null && Mark.of(table.definition()).equals(mark) ? table : null;
     }
 

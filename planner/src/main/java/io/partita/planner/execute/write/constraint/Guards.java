@@ -45,6 +45,9 @@ public record Guards(String table) {
     /** What differs between any two writes of a guard or stamp. */
     static final Set<String> IDENTITY = Set.of(WRITE);
 
+    /** Which row has a value, and whether it is the only one. That stays when a new index begins to stand for the guard. */
+    static final Set<String> HOLDER = Set.of(GuardItems.PARTITION, GuardItems.SORT, SHARED);
+
     /** Those of a table that has some. */
     public static Guards of(SqlTable table) {
         return new Guards(Objects.requireNonNull(table.rules().guards(), "a table without guards")

@@ -6,6 +6,7 @@ import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -30,7 +31,8 @@ final class Relatives {
 
     /** Those of a SQL statement, which may break no constraint. */
     Relatives(SqlTable written, SqlCatalog catalog, SessionOptions options) {
-        this.finder = name -> catalog.hasTable(name) ? catalog.settled(catalog.table(name), true, options) : null;
+        this.finder = name ->
+                catalog.hasTable(name) ? catalog.settled(catalog.table(name), TableIntent.WRITE, options) : null;
         this.withoutParent = (child, key) -> {
             throw lostParent(child, key, catalog, options);
         };
@@ -79,7 +81,7 @@ final class Relatives {
         catalog.invalidateAll();
         catalog.tableNames().stream()
                 .filter(catalog::hasTable)
-                .forEach(name -> catalog.settled(catalog.table(name), false, options));
+                .forEach(name -> catalog.settled(catalog.table(name), TableIntent.READ, options));
         if (!catalog.table(child.name()).rules().constraints().contains(key)) {
             return QueryException.of(StoreException.schemaChanged(child.name()));
         }

@@ -151,7 +151,7 @@ final class UniqueValues {
         if (guard == null) {
             return;
         }
-        items.depend(former.guard(), Guards.IDENTITY);
+        items.depend(former.guard(), Guards.isShared(guard) ? Guards.IDENTITY : Guards.HOLDER);
         if (Guards.row(guard).equals(former.rowKey())) {
             items.write(Guards.delete(former.guard()));
             if (Guards.isShared(guard)) {

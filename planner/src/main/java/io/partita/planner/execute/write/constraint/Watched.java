@@ -71,10 +71,15 @@ final class Watched {
     /** The columns that count together with one of some attributes. */
     static Set<String> beside(SqlTable table, Set<String> assigned) {
         Set<String> attributes = withGenerated(table, assigned);
-        return groups(table)
+        Set<String> together = groups(table)
                 .filter(group -> !Collections.disjoint(group, attributes))
                 .flatMap(Set::stream)
                 .collect(Collectors.toSet());
+        // A change may be giving the rows a hidden attribute, which an update then writes too.
+        return together.isEmpty() || table.rules().change() == null
+                ? together
+                : Stream.concat(columns(table).stream(), table.rules().packed().keySet().stream())
+                        .collect(Collectors.toSet());
     }
 
     static Set<String> assigned(Update update) {

@@ -244,6 +244,18 @@ public final class TransactionLocks implements AutoCloseable {
         return items;
     }
 
+    /** Takes locks as far as the store has queues and room, and lets this user. Returns false only if another transaction stays in the way. */
+    public boolean lockIfOffered(List<Lock> locks, Contention waiting) {
+        try {
+            return enqueue(locks, waiting, this::note, awaited -> {}) != Obstacle.TAKEN;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return true;
+        }
+    }
+
     /** Executes LOCK TABLE for one table. */
     public void lockTable(Lock lock, Contention waiting) {
         Obstacle obstacle = enqueue(List.of(lock), waiting, this::note, awaited -> {});

@@ -8,6 +8,7 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.TableDescription.SchemaStatus;
 import io.partita.planner.model.catalog.FilledColumns;
+import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
@@ -74,15 +75,12 @@ final class SeenLayouts {
     private static boolean fits(SqlTable table, Predicate<List<ColumnDefinition>> areOfRows) {
         List<ColumnDefinition> columns = table.definition().columns();
         for (int count = columns.size(); !areOfRows.test(columns.subList(0, count)); count--) {
-            if (count <= FilledColumns.count(table.definition()) || !isNullByDefault(columns.get(count - 1))) {
+            if (count <= FilledColumns.count(table.definition())
+                    || !SchemaKinship.isNullByDefault(columns.get(count - 1))) {
                 return false;
             }
         }
         return true;
-    }
-
-    private static boolean isNullByDefault(ColumnDefinition column) {
-        return column.byDefault() == null && column.nullability() != ColumnDefinition.Nullability.NOT_NULL;
     }
 
     private static long layout(SqlTable table, List<ColumnDefinition> columns) {

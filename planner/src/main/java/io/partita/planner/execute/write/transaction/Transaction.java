@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.table.TableDescription;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
@@ -160,6 +162,11 @@ public final class Transaction {
     /** At most this much heap is kept by the savepoints from one to a later one. */
     public static long heapBytesBetween(Savepoint first, Savepoint last) {
         return Math.max(0, last.items().replacedBytes() - first.items().replacedBytes());
+    }
+
+    /** Forgets the definitions of the tables of which it has no items, because one of them has changed. */
+    public void forgetIdleTables() {
+        tables.retain(items.all().stream().map(item -> item.id().table()).collect(Collectors.toSet()));
     }
 
     /** Whether a statement has been executed in it. */
@@ -397,6 +404,11 @@ public final class Transaction {
             lockingOptions = execution.options();
             writer = execution;
         }
+    }
+
+    /** Makes definitions of a table wait for the transaction, as its first locked row would. */
+    public void announce(String table, Execution execution) {
+        locks().lockForWrites(List.of(new Lock(table, null, LockMode.ROW_EXCLUSIVE)), execution);
     }
 
     boolean locksWrites() {

@@ -41,7 +41,8 @@ public record Transactions(
         return store.capabilities().mayLoseAnswers() ? tokens.get() : null;
     }
 
-    private TransactionLocks newLocks() {
+    /** An owner of locks, which the caller closes. */
+    public TransactionLocks newLocks() {
         return new TransactionLocks(locks, tokens, pause, this::name);
     }
 

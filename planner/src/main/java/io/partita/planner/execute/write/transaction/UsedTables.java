@@ -3,6 +3,7 @@ package io.partita.planner.execute.write.transaction;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ final class UsedTables {
     }
 
     /**
-     * Refuses a commit to a table that the catalog knows to be changed or replaced.
+     * Refuses a commit to a table that the catalog knows to be replaced, or changed in a way that concerns its writes.
      *
      * @throws QueryException TRANSACTION_CONFLICT, or UNKNOWN_TABLE if the table is gone
      */
@@ -68,12 +69,22 @@ final class UsedTables {
                     ? CommitFailures.ofMissingTable(Stream.of(table), missing)
                     : missing;
         }
-        if (now.schemaStatus().version() != then.schemaStatus().version()
-                || !now.definition().key().equals(then.definition().key())) {
+        if (!isAkin(then, now)) {
             throw new QueryException(
                     QueryErrorCode.TRANSACTION_CONFLICT,
                     "the table \"" + table + "\" was altered or replaced during the transaction"
                             + CommitFailures.AGAIN);
         }
+    }
+
+    private static boolean isAkin(TableDescription then, TableDescription now) {
+        return now.schemaStatus().version() == then.schemaStatus().version()
+                ? now.definition().key().equals(then.definition().key())
+                : SchemaKinship.newColumns(then, now).isPresent();
+    }
+
+    /** Lets the next use of a table take its definition of then, unless the transaction has items of it. */
+    void retain(Set<String> tables) {
+        uses.keySet().retainAll(tables);
     }
 }

@@ -11,21 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A connection with one statement, which reads each result to its end. */
-final class Client implements AutoCloseable {
+public final class Client implements AutoCloseable {
     private final Connection connection;
     private final Statement statement;
 
-    Client(String url) throws SQLException {
+    public Client(String url) throws SQLException {
         this.connection = DriverManager.getConnection(url);
         this.statement = connection.createStatement();
     }
 
-    Statement statement() {
+    public Statement statement() {
         return statement;
     }
 
     /** Runs the statements of a script, one a line. */
-    Client script(String lines) throws SQLException {
+    public Client script(String lines) throws SQLException {
         for (String line : lines.lines().toList()) {
             run(line);
         }
@@ -41,7 +41,7 @@ final class Client implements AutoCloseable {
     }
 
     /** The first column of the result; empty for a write. */
-    List<String> run(String text) throws SQLException {
+    public List<String> run(String text) throws SQLException {
         List<String> values = new ArrayList<>();
         if (statement.execute(text)) {
             try (ResultSet rows = statement.getResultSet()) {
@@ -63,7 +63,7 @@ final class Client implements AutoCloseable {
     }
 
     /** The items that a statement reads. */
-    long items(String text) throws SQLException {
+    public long items(String text) throws SQLException {
         run(text);
         return consumed().itemsRead();
     }

@@ -46,7 +46,7 @@ public final class ImmediateEntries {
         Item read = ItemEncoding.decode(entry);
         byte[] item = writes.get(Objects.requireNonNull(table.items().keyOf(read)));
         IndexEntry now = item == null ? null : IndexEntry.of(index, ItemEncoding.decode(item));
-        return now == null || !now.item().equals(read);
+        return now == null || !now.isStoredAs(read);
     }
 
     /** Returns false, and stages nothing, while change records of the partition wait, which an older release has left. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Expiry;
@@ -87,11 +88,13 @@ public final class ItemWriter {
      * What a write changes, with all checked that can be refused but the size of the collection.
      *
      * @param place null where nothing is to be written, because nothing changes
+     * @param stored the item before, in the generation in which it was written
      */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Change(
             @Nullable PartitionPlace place,
             byte[] storageKey,
+            @Nullable Item stored,
             @Nullable Item before,
             @Nullable Item after,
             boolean isCheck,
@@ -105,7 +108,7 @@ public final class ItemWriter {
     public Result stage(long sequence, long time, ItemCommand command) {
         Change change = change(command, null, false);
         return command instanceof ItemCommand.MergeItem merge
-                ? merge(new ChangeRecord(sequence, change.before(), change.after(), null, time), merge)
+                ? merge(new ChangeRecord(sequence, change.stored(), change.after(), null, time), merge)
                 : stage(sequence, time, null, change);
     }
 
@@ -117,10 +120,10 @@ public final class ItemWriter {
         }
         Origin here = origins.of(place.table(), storageKey, change.before());
         int order = here == null ? 1 : merge.origin().compareTo(here);
-        if (order > 0 && Objects.equals(change.before(), change.after())) {
+        if (order > 0 && Objects.equals(catalog.staged().converted(storageKey, change.before()), change.after())) {
             origins.stage(place, storageKey, change, merge.origin());
         } else if (order > 0) {
-            stage(place, storageKey, change, false, merge.origin());
+            stage(place, storageKey, change, Cause.REQUEST, merge.origin());
         }
         return order < 0 ? Result.Outdated.OUTDATED : Result.Done.DONE;
     }
@@ -135,7 +138,7 @@ public final class ItemWriter {
         if (place == null) {
             return change.written();
         }
-        ChangeRecord stored = new ChangeRecord(sequence, change.before(), change.after(), transaction, time);
+        ChangeRecord stored = new ChangeRecord(sequence, change.stored(), change.after(), transaction, time);
         return new Result.Written(
                 change.before(), change.after(), stage(place, change.storageKey(), stored, change.isExpiry()));
     }
@@ -161,7 +164,8 @@ public final class ItemWriter {
             throw CatalogRefusals.guarded();
         }
         IndexedValue value = guards.valueOf(storageKey);
-        Item before = value == null ? stored(storageKey) : guards.read(value, storageKey);
+        Item stored = value == null ? stored(storageKey) : guards.read(value, storageKey);
+        Item before = stored == null ? null : place.table().conversions().apply(stored);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
             throw StoreException.conflict();
@@ -170,6 +174,7 @@ public final class ItemWriter {
         return new Change(
                 nothing ? null : place,
                 storageKey,
+                stored,
                 before,
                 after,
                 isCheck,
@@ -188,7 +193,7 @@ public final class ItemWriter {
                 all.forEach(each -> byKey.put(ByteBuffer.wrap(each.storageKey()), each));
             }
             Change change = byKey.get(ByteBuffer.wrap(key));
-            return change == null ? stored(key) : change.after();
+            return change == null ? read(key) : change.after();
         };
         for (int i = 0; i < all.size(); i++) {
             Change change = all.get(i);
@@ -212,7 +217,7 @@ public final class ItemWriter {
     public void checkCollection(Change change) {
         PartitionPlace place = change.place();
         if (place != null && !place.table().localIndexes().isEmpty()) {
-            ChangeRecord stored = new ChangeRecord(0, change.before(), change.after());
+            ChangeRecord stored = new ChangeRecord(0, change.stored(), change.after());
             ItemCollections.Growth growth = growth(place.table(), stored, localDifferences(place.table(), stored));
             if (growth != null) {
                 collections.check(growth);
@@ -244,17 +249,45 @@ public final class ItemWriter {
     public void stageExpiry(long sequence, long time, byte[] storageKey, Instant now) {
         PartitionPlace place = catalog.served(storageKey);
         String attribute = place == null ? null : place.table().timeToLive().attribute();
-        if (place == null
-                || attribute == null
-                || prepared.holder(storageKey) != null
-                || prepared.isShared(storageKey)
-                || shares.isGuarded(storageKey, null)) {
+        if (place == null || attribute == null || isLocked(storageKey)) {
             return;
         }
-        Item item = read(storageKey);
-        if (item != null && Expiry.at(attribute, now).test(item)) {
+        Item item = stored(storageKey);
+        if (item != null
+                && Expiry.at(attribute, now).test(place.table().conversions().apply(item))) {
             stage(place, storageKey, new ChangeRecord(sequence, item, null, null, time), true);
         }
+    }
+
+    private boolean isLocked(byte[] storageKey) {
+        return prepared.holder(storageKey) != null
+                || prepared.isShared(storageKey)
+                || shares.isGuarded(storageKey, null);
+    }
+
+    /** Stores an item in the generation of its table. Returns false if a transaction has locked it. */
+    boolean stageConversion(long sequence, long time, PartitionPlace place, byte[] storageKey) {
+        if (isLocked(storageKey)) {
+            return false;
+        }
+        ConversionHistory conversions = place.table().conversions();
+        Item item = stored(storageKey);
+        if (item != null && conversions.concern(item)) {
+            stage(
+                    place,
+                    storageKey,
+                    new ChangeRecord(sequence, item, conversions.apply(item), null, time),
+                    Cause.CONVERSION,
+                    null);
+        }
+        return true;
+    }
+
+    /** Why an item is written. */
+    private enum Cause {
+        REQUEST,
+        EXPIRY,
+        CONVERSION
     }
 
     /**
@@ -264,7 +297,7 @@ public final class ItemWriter {
      * @param partition the id that the partition is going to have
      */
     public void stageArrived(Table table, int partition, byte[] storageKey, @Nullable Item after) {
-        Item before = read(storageKey);
+        Item before = stored(storageKey);
         if (before != null || after != null) {
             ChangeRecord change = new ChangeRecord(0, before, after);
             List<IndexDifference> local = localDifferences(table, change);
@@ -279,7 +312,9 @@ public final class ItemWriter {
     /** The item as it is with what is staged. */
     public @Nullable Item read(byte[] storageKey) {
         IndexedValue value = guards.valueOf(storageKey);
-        return value == null ? stored(storageKey) : guards.read(value, storageKey);
+        return value == null
+                ? catalog.staged().converted(storageKey, stored(storageKey))
+                : guards.read(value, storageKey);
     }
 
     private @Nullable Item stored(byte[] storageKey) {
@@ -288,8 +323,9 @@ public final class ItemWriter {
     }
 
     private long stage(PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry) {
+        Cause cause = isExpiry ? Cause.EXPIRY : Cause.REQUEST;
         if (guards.valueOf(storageKey) == null) {
-            return stage(place, storageKey, change, isExpiry, null);
+            return stage(place, storageKey, change, cause, null);
         }
         // An index stands for this guard. A delete still removes one that was stored before the index was filled.
         Item former = change.after() == null ? stored(storageKey) : null;
@@ -299,7 +335,7 @@ public final class ItemWriter {
                         place,
                         storageKey,
                         new ChangeRecord(change.sequence(), former, null, change.transaction(), change.time()),
-                        isExpiry,
+                        cause,
                         null);
     }
 
@@ -309,12 +345,12 @@ public final class ItemWriter {
      * @param merged the origin of a change from another region, which no limit refuses; null for a write here
      */
     private long stage(
-            PartitionPlace place, byte[] storageKey, ChangeRecord change, boolean isExpiry, @Nullable Origin merged) {
+            PartitionPlace place, byte[] storageKey, ChangeRecord change, Cause cause, @Nullable Origin merged) {
         Table table = place.table();
         int partition = place.partition().id();
         List<IndexDifference> local = localDifferences(table, change);
         ItemCollections.Growth growth = growth(table, change, local);
-        if (growth != null && change.transaction() == null && merged == null) {
+        if (growth != null && change.transaction() == null && merged == null && cause != Cause.CONVERSION) {
             collections.check(growth);
         }
         versions.written(storageKey, change.sequence());
@@ -330,7 +366,7 @@ public final class ItemWriter {
         if (!table.globalIndexes().isEmpty() && !entries.tryStage(table, partition, change)) {
             changes.append(writes.batch(), partition, change);
         }
-        shards.append(place, change, isExpiry);
+        shards.append(place, change, cause == Cause.EXPIRY);
         if (place.partition().relocation() != null) {
             DirtyKeys.stage(writes.batch(), partition, storageKey, change.sequence());
         }

@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
@@ -30,6 +32,22 @@ public final class WriteEffect {
                     + "; write again when it has ended. If its client has died, the next write by SQL frees the table");
         }
         checkCondition(command, before);
+        Item after = written(command, table, before, isPart);
+        if (after == null || command instanceof ItemCommand.CheckItem) {
+            return after;
+        }
+        for (String name : table.reserved()) {
+            if (after.get(name) != null && (before == null || before.get(name) == null)) {
+                throw new StoreException(
+                        ErrorCode.THROTTLED,
+                        "ALTER TABLE is giving a column of " + table.name() + " the name " + name
+                                + "; write again when it has ended. If its client has died, repeat the ALTER TABLE");
+            }
+        }
+        return ItemEncoding.inGeneration(after, table.conversions().generation());
+    }
+
+    private static @Nullable Item written(ItemCommand command, Table table, @Nullable Item before, boolean isPart) {
         if (command instanceof ItemCommand.PutItem put) {
             return put.item();
         } else if (command instanceof ItemCommand.UpdateItem update) {

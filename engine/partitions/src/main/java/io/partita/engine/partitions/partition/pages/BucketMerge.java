@@ -1,10 +1,13 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.item.Item;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.key.KeyOrder;
 import java.util.Arrays;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entries of several buckets in the order of their keys. It looks at one entry of each bucket beyond those that it
@@ -40,14 +43,16 @@ public final class BucketMerge implements OrderedStore.Entries {
     /**
      * Evaluates a page of a table or global index.
      *
+     * @param conversion of the stored entries, or null
      * @param open begins a walk over each range of the request, in its direction
      */
-    public static PartialPage page(PageRequest request, Supplier<OrderedStore.Entries[]> open) {
+    public static PartialPage page(
+            PageRequest request, @Nullable UnaryOperator<Item> conversion, Supplier<OrderedStore.Entries[]> open) {
         PartialPage page;
         try (BucketMerge merge = new BucketMerge(open.get(), request.descending())) {
-            page = new PageEvaluation(request, merge, storageKey -> null).page();
+            page = new PageEvaluation(request, merge, conversion, storageKey -> null).page();
         }
-        return page == null ? page(request.unreduced(), open) : page;
+        return page == null ? page(request.unreduced(), conversion, open) : page;
     }
 
     @Override

@@ -24,6 +24,7 @@ final class PageEvaluation implements Iterator<Item> {
 
     private final PageRequest request;
     private final OrderedStore.Entries entries;
+    private final @Nullable UnaryOperator<Item> conversion;
     private final Function<byte[], @Nullable Item> tableItems;
     private final UnaryOperator<Item> projection;
     private final List<Integer> fetchedBytes = new ArrayList<>();
@@ -38,9 +39,14 @@ final class PageEvaluation implements Iterator<Item> {
 
     private boolean hasEnded;
 
-    PageEvaluation(PageRequest request, OrderedStore.Entries entries, Function<byte[], @Nullable Item> tableItems) {
+    PageEvaluation(
+            PageRequest request,
+            OrderedStore.Entries entries,
+            @Nullable UnaryOperator<Item> conversion,
+            Function<byte[], @Nullable Item> tableItems) {
         this.request = request;
         this.entries = entries;
+        this.conversion = conversion;
         this.tableItems = tableItems;
         this.projection = request.evaluation().projection().prepared();
     }
@@ -75,7 +81,8 @@ final class PageEvaluation implements Iterator<Item> {
     public boolean hasNext() {
         while (found == null && !hasEnded) {
             if (entries.next()) {
-                last = ItemEncoding.decode(entries.value());
+                Item stored = ItemEncoding.decode(entries.value());
+                last = conversion == null ? stored : conversion.apply(stored);
                 evaluate(last);
             } else {
                 last = null;

@@ -1,7 +1,13 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.guards.IndexedValue;
@@ -10,16 +16,19 @@ import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what a replica has committed, or a view of it. Safe for any number of threads. */
 public final class PartitionReader {
     private final OrderedReads store;
     private final Supplier<IndexedGuards> guards;
+    private final Supplier<Catalog> catalog;
 
-    public PartitionReader(OrderedReads store, Supplier<IndexedGuards> guards) {
+    public PartitionReader(OrderedReads store, Supplier<IndexedGuards> guards, Supplier<Catalog> catalog) {
         this.store = store;
         this.guards = guards;
+        this.catalog = catalog;
     }
 
     /** The item of a storage key, or null. */
@@ -28,8 +37,11 @@ public final class PartitionReader {
         if (value != null) {
             return value.get(storageKey, store);
         }
-        byte[] bytes = store.get(storageKey);
-        return bytes == null ? null : ItemEncoding.decode(bytes);
+        return item(storageKey, store.get(storageKey));
+    }
+
+    private @Nullable Item item(byte[] storageKey, byte @Nullable [] bytes) {
+        return bytes == null ? null : catalog.get().converted(storageKey, ItemEncoding.decode(bytes));
     }
 
     /** The items of some storage keys, in their order, null where there is none. */
@@ -39,7 +51,7 @@ public final class PartitionReader {
         for (byte[] bytes : store.multiGet(storageKeys)) {
             byte[] storageKey = storageKeys.get(items.size());
             IndexedValue value = indexed.valueOf(storageKey);
-            items.add(value != null ? value.get(storageKey, store) : bytes == null ? null : ItemEncoding.decode(bytes));
+            items.add(value != null ? value.get(storageKey, store) : item(storageKey, bytes));
         }
         return items;
     }
@@ -58,9 +70,25 @@ public final class PartitionReader {
         }
         PartialPage page;
         try (OrderedStore.Entries entries = entries(range, request.descending())) {
-            page = new PageEvaluation(request, entries, this::get).page();
+            page = new PageEvaluation(request, entries, conversion(request), this::get).page();
         }
         return page == null ? read(request.unreduced()) : page;
+    }
+
+    /** What makes the stored entries of a page those of today, or null if they are. */
+    private @Nullable UnaryOperator<Item> conversion(PageRequest request) {
+        Table table = catalog.get().convertedTable(request.range().from());
+        if (table == null) {
+            return null;
+        }
+        ConversionHistory conversions = table.conversions();
+        Index index = table.index(request.keyspace().id());
+        if (index == null) {
+            return conversions::apply;
+        } else if (!index.keyspace().attributes().equals(request.keyspace().attributes())) {
+            throw StoreException.schemaChanged(table.name());
+        }
+        return entry -> conversions.concern(entry) ? IndexEntry.project(index, conversions.apply(entry)) : entry;
     }
 
     private OrderedStore.Entries entries(KeyRange range, boolean descending) {
@@ -81,7 +109,8 @@ public final class PartitionReader {
         }
         try (OrderedStore.State frozen = store instanceof OrderedStore changing ? changing.freeze() : null) {
             OrderedReads state = frozen == null ? store : frozen;
-            return BucketMerge.page(request, () -> state.lazyRanges(from, to, request.descending()));
+            return BucketMerge.page(
+                    request, conversion(request), () -> state.lazyRanges(from, to, request.descending()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.shards;
 
+import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
@@ -25,6 +26,23 @@ public final class ShardWriter {
 
     /** Adds a change to the open shard of its partition, if the table has a stream and the item is another one than before. */
     public void append(PartitionPlace place, ChangeRecord change, boolean isExpiry) {
+        ConversionHistory conversions = place.table().conversions();
+        if (place.table().definition().settings().stream().isOn()
+                && change.before() != null
+                && conversions.concern(change.before())) {
+            // A stream shows the conversion of an item before its next write.
+            Item converted = conversions.apply(change.before());
+            stage(place, new ChangeRecord(change.sequence(), change.before(), converted, null, change.time()), false);
+            stage(
+                    place,
+                    new ChangeRecord(change.sequence(), converted, change.after(), change.transaction(), change.time()),
+                    isExpiry);
+        } else {
+            stage(place, change, isExpiry);
+        }
+    }
+
+    private void stage(PartitionPlace place, ChangeRecord change, boolean isExpiry) {
         StreamSettings stream = place.table().definition().settings().stream();
         StreamView view = stream.view();
         if (view == null || Objects.equals(change.before(), change.after())) {

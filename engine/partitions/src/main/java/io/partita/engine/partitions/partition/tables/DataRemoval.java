@@ -80,6 +80,7 @@ public final class DataRemoval {
 
     /** What is kept of a partition beside its items or entries. */
     void rows(int partition) {
+        writes.batch().delete(SystemKeys.converted(partition));
         statistics.stageRemoval(partition);
         statistics.estimates().stageRemoval(writes.batch(), partition);
         changes.stageRemoval(partition);

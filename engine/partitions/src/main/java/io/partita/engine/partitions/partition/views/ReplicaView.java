@@ -2,6 +2,7 @@ package io.partita.engine.partitions.partition.views;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -43,6 +44,7 @@ public final class ReplicaView implements AutoCloseable {
     private final KeyRanges ranges;
     private final OrderedStore.State state;
     private final IndexedGuards guards;
+    private final Catalog catalog;
     private final Recorder recorder;
     private final long frozenIndex;
     private final long openedAt;
@@ -107,6 +109,7 @@ public final class ReplicaView implements AutoCloseable {
     ReplicaView(
             OrderedStore.State state,
             IndexedGuards guards,
+            Catalog catalog,
             Recorder recorder,
             long frozenIndex,
             long openedAt,
@@ -114,6 +117,7 @@ public final class ReplicaView implements AutoCloseable {
         this.ranges = recorder.ranges;
         this.state = state;
         this.guards = guards;
+        this.catalog = catalog;
         this.recorder = recorder;
         this.frozenIndex = frozenIndex;
         this.openedAt = openedAt;
@@ -214,7 +218,8 @@ public final class ReplicaView implements AutoCloseable {
 
     /** Reads the sealed view. */
     public PartitionReader reader() {
-        return new PartitionReader(Objects.requireNonNull(rows, "a view is read before it is sealed"), () -> guards);
+        return new PartitionReader(
+                Objects.requireNonNull(rows, "a view is read before it is sealed"), () -> guards, () -> catalog);
     }
 
     /** How many entries a partition has, by the sizes of the frozen state; empty if these are estimates. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.views;
 
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.guards.IndexedGuards;
@@ -25,15 +26,17 @@ public final class ViewSource {
     private final OrderedStore store;
     private final StagedTime time;
     private final Supplier<IndexedGuards> guards;
+    private final Supplier<Catalog> catalog;
     private final Set<ReplicaView.Recorder> recorders = ConcurrentHashMap.newKeySet();
 
     /** The index of the batch that may be in the store but is not published in memory, or 0. */
     private volatile long unpublished;
 
-    public ViewSource(OrderedStore store, StagedTime time, Supplier<IndexedGuards> guards) {
+    public ViewSource(OrderedStore store, StagedTime time, Supplier<IndexedGuards> guards, Supplier<Catalog> catalog) {
         this.store = store;
         this.time = time;
         this.guards = guards;
+        this.catalog = catalog;
     }
 
     /** A view of what is committed. When this returns, the locks and the time in memory are at least as new. */
@@ -49,7 +52,13 @@ public final class ViewSource {
                 LockSupport.parkNanos(1);
             }
             return new ReplicaView(
-                    state, guards.get(), recorder, index, time.committed(), () -> recorders.remove(recorder));
+                    state,
+                    guards.get(),
+                    catalog.get(),
+                    recorder,
+                    index,
+                    time.committed(),
+                    () -> recorders.remove(recorder));
         } catch (RuntimeException failure) {
             recorders.remove(recorder);
             if (state != null) {

@@ -1,0 +1,133 @@
+package io.partita.engine.api.conversion;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * What one change of a table does to each item. The three parts apply in this order.
+ *
+ * @param renamed the new names by the former ones. All attributes move at the same time, and replace those of their new names
+ * @param filled the values of the attributes that an item lacks
+ */
+public record Conversion(Map<String, String> renamed, Set<String> removed, Map<String, AttributeValue> filled) {
+
+    public static final Conversion NONE = new Conversion(Map.of(), Set.of(), Map.of());
+
+    /** Replicas have to produce equal bytes, so the parts are sorted. */
+    public Conversion {
+        renamed = Collections.unmodifiableMap(new TreeMap<>(renamed));
+        removed = Collections.unmodifiableSet(new TreeSet<>(removed));
+        filled = Collections.unmodifiableMap(new TreeMap<>(filled));
+    }
+
+    private String nameOf(String former) {
+        return renamed.getOrDefault(former, former);
+    }
+
+    /** Whether the value of an attribute is lost, or may be replaced. */
+    private boolean overwrites(String former) {
+        return isDisplaced(former) || removed.contains(nameOf(former)) || filled.containsKey(nameOf(former));
+    }
+
+    private boolean isDisplaced(String former) {
+        return renamed.containsValue(former) && !renamed.containsKey(former);
+    }
+
+    /** An item that has no room for the new values stays without them. */
+    Item apply(Item item) {
+        Map<String, AttributeValue> converted = new LinkedHashMap<>();
+        item.attributes().forEach((name, value) -> {
+            if (!isDisplaced(name) && !removed.contains(nameOf(name))) {
+                converted.put(nameOf(name), value);
+            }
+        });
+        filled.forEach(converted::putIfAbsent);
+        Item result = Item.of(converted);
+        return filled.isEmpty() || result.sizeBytes() <= ItemSize.MAX_ITEM_BYTES
+                ? result
+                : new Conversion(renamed, removed, Map.of()).apply(item);
+    }
+
+    /** Returns the index of the same values under their new names. Its entries keep their places. */
+    public IndexDefinition apply(IndexDefinition index) {
+        KeySchema key = index.key();
+        return new IndexDefinition(
+                index.name(),
+                index.scope(),
+                new KeySchema(follow(key.partitions()), follow(key.sorts()), key.ordered(), namesOf(key.nullable())),
+                new IndexProjection(
+                        index.projection().kind(), namesOf(index.projection().included())));
+    }
+
+    private List<KeySchema.KeyAttribute> follow(List<KeySchema.KeyAttribute> attributes) {
+        return attributes.stream()
+                .map(each -> new KeySchema.KeyAttribute(nameOf(each.name()), each.type()))
+                .toList();
+    }
+
+    private Set<String> namesOf(Set<String> former) {
+        return former.stream().map(this::nameOf).collect(Collectors.toSet());
+    }
+
+    String formerName(String name) {
+        return renamed.keySet().stream()
+                .filter(former -> nameOf(former).equals(name))
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Whether all items and entries of a table keep their places, and each entry has what its conversion needs. */
+    public boolean keepsPlacesIn(TableDefinition table) {
+        return table.key().attributes().stream()
+                        .noneMatch(key -> overwrites(key.name()) || renamed.containsKey(key.name()))
+                && table.indexes().stream()
+                        .allMatch(index -> index.key().attributes().stream().noneMatch(key -> overwrites(key.name()))
+                                && index.projection().included().stream().noneMatch(this::isDisplaced));
+    }
+
+    public AttributeValue encode() {
+        Map<String, AttributeValue> names = new TreeMap<>();
+        renamed.forEach((former, name) -> names.put(former, AttributeValue.of(name)));
+        return AttributeValue.of(new TreeMap<>(Map.<String, AttributeValue>of(
+                "renamed", AttributeValue.of(names),
+                "removed",
+                        AttributeValue.of(removed.stream()
+                                .<AttributeValue>map(AttributeValue::of)
+                                .toList()),
+                "filled", AttributeValue.of(filled))));
+    }
+
+    /**
+     * Reads what {@link #encode} has written.
+     *
+     * @throws IllegalArgumentException if the document is something else
+     */
+    public static Conversion decode(StoredMap document) {
+        StoredMap names = document.document("renamed");
+        Map<String, String> renamed =
+                names.entries().keySet().stream().collect(Collectors.toMap(former -> former, names::text));
+        if (Set.copyOf(renamed.values()).size() < renamed.size()) {
+            throw new IllegalArgumentException("two attributes get the same name");
+        } else if (renamed.containsValue("") || document.document("filled").has("")) {
+            throw new IllegalArgumentException("the name of an attribute is empty");
+        }
+        return new Conversion(
+                renamed,
+                Set.copyOf(document.texts("removed")),
+                document.document("filled").entries());
+    }
+}

@@ -1,0 +1,118 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.write.lock.TransactionLocks;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets the open transactions end that a change would fail, and keeps new ones waiting until the record of the table does so. The locks
+ * only spare them a conflict: each commit still carries the versions of its schemas. For one thread.
+ */
+final class OpenWriters {
+
+    /** New writers queue up behind an attempt. It is shorter than their first look for a deadlock, so none of them gives way to it. */
+    private static final Duration ATTEMPT = Duration.ofMillis(300);
+
+    private static final Duration RESPITE = Duration.ofMillis(100);
+
+    private final Supplier<TransactionLocks> owners;
+    private final ReadContext context;
+    private @Nullable TransactionLocks held;
+
+    OpenWriters(Supplier<TransactionLocks> owners, ReadContext context) {
+        this.owners = owners;
+        this.context = context;
+    }
+
+    /** The locks against the writers of a table, of its children, and of the parents that it gets or loses. */
+    static List<Lock> locks(SqlTable table, TableRules after) {
+        Set<String> tables = new TreeSet<>(table.rules().referrers());
+        tables.add(table.name());
+        if (!table.rules().all(TableConstraint.ForeignKey.class).equals(after.all(TableConstraint.ForeignKey.class))) {
+            tables.addAll(RelatedTables.parents(table.rules(), table.name()));
+            tables.addAll(RelatedTables.parents(after, table.name()));
+        }
+        return locks(tables);
+    }
+
+    static List<Lock> locks(Collection<String> tables) {
+        return tables.stream().map(name -> new Lock(name, null, LockMode.SHARE)).toList();
+    }
+
+    /**
+     * Takes the locks of tables before a change. After the lock time-out, edition 1 goes on without them.
+     *
+     * @param meanwhile runs between the attempts
+     * @throws QueryException LOCK_NOT_AVAILABLE
+     */
+    void await(List<Lock> tables, Runnable meanwhile) {
+        if (outwait(tables, meanwhile)) {
+            return;
+        }
+        String cause = "an open transaction has written "
+                + tables.stream()
+                        .map(lock -> '"' + lock.table() + '"')
+                        .distinct()
+                        .collect(Collectors.joining(" or "));
+        if (context.execution().options().has(Meaning.PATIENT_DEFINITIONS)) {
+            throw new QueryException(
+                    QueryErrorCode.LOCK_NOT_AVAILABLE, cause + "; try again when it has ended, or raise lockTimeout");
+        }
+        context.execution()
+                .warn(Execution.Warning.ofEdition(
+                        "a definition fails after lockTimeout, and not the open transaction that it has waited for"));
+    }
+
+    /** Takes locks, and returns false after the lock time-out. */
+    boolean outwait(List<Lock> locks, Runnable meanwhile) {
+        Contention whole = new Contention(context.workers().pause(), context.execution());
+        while (!take(locks, whole.hasTime() ? ATTEMPT : Duration.ZERO)) {
+            whole.spend(ATTEMPT);
+            if (!whole.hasTime()) {
+                return false;
+            }
+            whole.pauseFor(RESPITE);
+            meanwhile.run();
+        }
+        return true;
+    }
+
+    /** Takes all locks or none, in the place of those that it has. */
+    boolean take(List<Lock> locks, Duration patience) {
+        release();
+        if (locks.isEmpty() || !context.store().capabilities().hasGate()) {
+            return true;
+        }
+        held = owners.get();
+        boolean isTaken =
+                held.lockIfOffered(locks, new Contention(context.workers().pause(), context.execution(), patience));
+        if (!isTaken) {
+            release();
+        }
+        return isTaken;
+    }
+
+    void release() {
+        if (held != null) {
+            held.close();
+            held = null;
+        }
+    }
+}

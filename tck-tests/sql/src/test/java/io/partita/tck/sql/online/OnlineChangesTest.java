@@ -1,0 +1,224 @@
+package io.partita.tck.sql.online;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.jdbc.PartitaStatement;
+import io.partita.tck.sql.estimates.Client;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Another client, which waits for nothing, acts in the middle of a change of a large table. */
+@Timeout(120)
+class OnlineChangesTest {
+
+    private static final String UNIQUE = "CREATE UNIQUE INDEX CONCURRENTLY by_code ON orders (code)";
+
+    private final String url = "jdbc:partita:mem:online-" + UUID.randomUUID() + "?throttleTimeout=0";
+    private final Client owner = new Client(url);
+    private final Client other = new Client(url + "&lockTimeout=0");
+
+    OnlineChangesTest() throws SQLException {
+        owner.script("""
+                CREATE TABLE buyers (id INT PRIMARY KEY)
+                INSERT INTO buyers VALUES (0), (1), (2)
+                CREATE TABLE orders (id INT PRIMARY KEY, buyer INT, code TEXT, mail TEXT UNIQUE)
+                INSERT INTO orders SELECT g, MOD(g, 3), CONCAT('C', g), CONCAT('m', g) FROM GENERATE_SERIES(1, 1200) g
+                """);
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        other.close();
+        owner.close();
+    }
+
+    /** Runs a change, and lets the other client act after its first page. Returns the tasks that it has reported. */
+    private List<String> change(String change, Executable meanwhile) throws SQLException {
+        List<String> tasks = new ArrayList<>();
+        PartitaStatement statement = owner.statement().unwrap(PartitaStatement.class);
+        statement.setProgressListener((task, rows, total) -> {
+            if (tasks.isEmpty()) {
+                Assertions.assertDoesNotThrow(meanwhile);
+            }
+            tasks.add(task);
+        });
+        try {
+            owner.run(change);
+        } finally {
+            statement.setProgressListener((task, rows, total) -> {});
+        }
+        return tasks;
+    }
+
+    private static String state(Executable failing) {
+        return Assertions.assertThrows(SQLException.class, failing).getSQLState();
+    }
+
+    @Test
+    void columnsComeAndGoWithoutALookAtTheRows() throws SQLException {
+        assertThat(change("ALTER TABLE orders ADD paid INT DEFAULT 7", () -> {}))
+                .isEmpty();
+        other.run("UPDATE orders SET paid = NULL WHERE id = 5");
+        assertThat(other.run("SELECT SUM(paid) FROM orders")).containsExactly("8393");
+        assertThat(change("ALTER TABLE orders DROP paid, ADD due DATE NOT NULL DEFAULT '2027-01-01'", () -> {}))
+                .isEmpty();
+        for (String column : List.of(
+                "paid DECIMAL(5, 2) NOT NULL DEFAULT -1.5",
+                "placed TIMESTAMP NOT NULL DEFAULT NOW()",
+                "state TEXT NOT NULL DEFAULT CAST('new' AS TEXT)")) {
+            assertThat(change("ALTER TABLE orders ADD " + column, () -> {}))
+                    .as(column)
+                    .isEmpty();
+        }
+        owner.script(
+                "BACKUP TABLE orders\nRESTORE TABLE orders AS copy FROM BACKUP\nALTER TABLE copy ADD more INT DEFAULT 1");
+        assertThat(other.run("SELECT SUM(more) FROM copy WHERE paid = -1.5 AND state = 'new'"))
+                .containsExactly("1200");
+    }
+
+    @Test
+    void theGuardsOfADroppedColumnGoBesideWriters() throws SQLException {
+        owner.run("ALTER TABLE orders ADD FOREIGN KEY (buyer) REFERENCES buyers");
+        assertThat(change(
+                        "ALTER TABLE orders DROP buyer",
+                        () -> other.script("INSERT INTO orders VALUES (0, 'C0', 'm0')\nDELETE FROM buyers")))
+                .containsOnly("removing guards of orders");
+    }
+
+    @Test
+    void aRenamedColumnKeepsItsIndexViewsAndChildren() throws SQLException {
+        owner.script(
+                "CREATE VIEW mails AS SELECT id, mail FROM orders\nCREATE TABLE letters (id INT PRIMARY KEY, mail TEXT REFERENCES orders (mail))");
+        assertThat(change("ALTER TABLE orders RENAME mail TO email", () -> {
+                    other.run("UPDATE orders SET mail = 'new' WHERE id = 1");
+                    assertThatThrownBy(() -> other.run("UPDATE orders SET \"email\" = 'early' WHERE id = 2"))
+                            .hasMessageContaining("the name email");
+                }))
+                .containsOnly("checking orders");
+        assertThat(other.run("SELECT id FROM mails WHERE mail IN ('new', 'm2') ORDER BY id"))
+                .containsExactly("1", "2");
+        assertThat(other.items("SELECT id FROM orders WHERE email = 'm9'")).isEqualTo(1);
+        assertThat(state(() -> other.run("UPDATE orders SET email = 'm3' WHERE id = 4")))
+                .isEqualTo("23505");
+        other.run("INSERT INTO letters VALUES (1, 'm3')");
+        assertThat(state(() -> other.run("DELETE FROM orders WHERE id = 3"))).isEqualTo("23503");
+    }
+
+    @Test
+    void aNameThatRowsHaveAlreadyIsMergedAsInASmallTable() throws SQLException {
+        other.run("UPDATE orders SET label = 'own' WHERE id = 700");
+        assertThat(state(() -> owner.run("ALTER TABLE orders RENAME code TO label")))
+                .isEqualTo("42710");
+        owner.script("UPDATE orders SET code = NULL WHERE id = 700\nALTER TABLE orders RENAME code TO label");
+        assertThat(other.run("SELECT label FROM orders WHERE id IN (1, 700) ORDER BY id"))
+                .containsExactly("C1", "own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void valuesChangeRowsWhileTheyBecomeUnique(boolean isIndexed) throws SQLException {
+        owner.run("ALTER TABLE orders SET (unique_indexes = " + isIndexed + ")");
+        assertThat(change(UNIQUE, () -> {
+                    assertThat(other.run("SELECT id FROM orders WHERE code IN ('C7', 'C700', 'C1100')"))
+                            .hasSize(3);
+                    other.run("UPDATE orders SET code = CONCAT('C', 601 - id) WHERE id <= 600");
+                }))
+                .isNotEmpty();
+        assertThat(other.run("SELECT id FROM orders WHERE code IN ('C1', 'C900') ORDER BY id"))
+                .containsExactly("600", "900");
+        assertThat(state(() -> other.run("UPDATE orders SET code = 'C900' WHERE id = 1")))
+                .isEqualTo("23505");
+    }
+
+    @Test
+    void aDuplicateThatArrivesMeanwhileLeavesNoIndex() throws SQLException {
+        List<String> before = owner.run("SHOW CREATE TABLE orders");
+        assertThat(state(() -> change(UNIQUE, () -> other.run("INSERT INTO orders (id, code) VALUES (0, 'C1200')"))))
+                .isEqualTo("23505");
+        assertThat(owner.run("SHOW CREATE TABLE orders")).isEqualTo(before);
+        other.run("UPDATE orders SET code = 'same' WHERE id < 3");
+    }
+
+    @Test
+    void aCancelledBuildLeavesNoRule() throws SQLException {
+        assertThat(state(() -> change(UNIQUE, owner.statement()::cancel))).isEqualTo("57014");
+        other.run("UPDATE orders SET code = 'same' WHERE id < 3");
+        assertThat(state(() -> owner.run(UNIQUE))).isEqualTo("23505");
+    }
+
+    @Test
+    void aForeignKeyFindsOldAndNewChildren() throws SQLException {
+        other.run("UPDATE orders SET buyer = 9 WHERE id = 1");
+        assertThat(change(
+                        "ALTER TABLE orders ADD CONSTRAINT bought FOREIGN KEY (buyer) REFERENCES buyers ON DELETE CASCADE NOT VALID",
+                        () -> {
+                            assertThat(state(() -> other.run("UPDATE orders SET buyer = 9 WHERE id = 2")))
+                                    .isEqualTo("23503");
+                            other.script("BEGIN\nUPDATE orders SET buyer = 0 WHERE buyer = 2");
+                        }))
+                .isNotEmpty();
+        other.run("COMMIT");
+        String validate = "ALTER TABLE orders VALIDATE CONSTRAINT bought";
+        assertThat(state(() -> owner.run(validate))).isEqualTo("23503");
+        change(validate, () -> other.script("DELETE FROM orders WHERE id = 1\nDELETE FROM buyers WHERE id IN (0, 2)"));
+        assertThat(other.run("SELECT COUNT(*) FROM orders")).containsExactly("399");
+    }
+
+    @Test
+    void aRowThatLeavesAPartialIndexMeanwhileHasNoEntry() throws SQLException {
+        change(
+                "CREATE INDEX CONCURRENTLY of_first ON orders (code) WHERE buyer = 1",
+                () -> other.run("UPDATE orders SET buyer = 2 WHERE id > 30"));
+        assertThat(other.items("SELECT id FROM orders WHERE buyer = 1 AND code > 'C'"))
+                .isEqualTo(10);
+    }
+
+    @Test
+    void aCommitSurvivesOnlyWhatCannotAffectIt() throws SQLException {
+        other.script("BEGIN\nUPDATE orders SET code = 'kept' WHERE id = 1");
+        owner.script(
+                "COMMENT ON TABLE orders IS 'sold'\nALTER TABLE orders ADD note TEXT\nCOMMENT ON COLUMN orders.code IS 'short'");
+        other.script("UPDATE orders SET note = 'new' WHERE id = 2\nCOMMIT");
+        assertThat(owner.run("SELECT code FROM orders WHERE id = 1 OR note = 'new' ORDER BY id"))
+                .containsExactly("kept", "C2");
+        for (String change :
+                List.of("ADD weight INT", "ALTER buyer TYPE INT USING buyer * 100", "ADD paid INT DEFAULT 0")) {
+            other.script("BEGIN\nINSERT INTO orders (id, buyer, weight) VALUES (0, 1, 1)");
+            owner.run("ALTER TABLE orders " + change);
+            assertThat(state(() -> other.run("COMMIT"))).as(change).isEqualTo("40001");
+        }
+    }
+
+    @Test
+    void aDefinitionGivesWayToAnOpenTransactionInEdition2() throws SQLException {
+        try (Client writer = new Client(url + "&edition=2");
+                Client hasty = new Client(url + "&edition=2&lockTimeout=0")) {
+            writer.script("BEGIN\nUPDATE orders SET code = 'kept' WHERE id = 1");
+            for (String change : List.of(
+                    "ALTER TABLE orders DROP code",
+                    "ALTER TABLE orders RENAME code TO label",
+                    UNIQUE,
+                    "TRUNCATE orders",
+                    "DROP TABLE orders",
+                    "CREATE TABLE parts (id INT REFERENCES orders)")) {
+                assertThat(state(() -> hasty.run(change))).as(change).isEqualTo("55P03");
+            }
+            hasty.run("ALTER TABLE orders ADD note TEXT");
+            writer.script("COMMIT\nBEGIN\nDELETE FROM orders WHERE id = 1");
+            other.run("ALTER TABLE orders DROP note");
+            assertThat(other.statement().getWarnings().getSQLState()).isEqualTo("01P60");
+            assertThat(state(() -> writer.run("COMMIT"))).isEqualTo("40001");
+            assertThat(owner.run("SELECT code FROM orders WHERE id = 1")).containsExactly("kept");
+        }
+    }
+}
