@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -151,7 +152,7 @@ public final class DirectConnection implements AutoCloseable {
 
     /** Warns if a setting has outlasted a rollback that would undo it in the next edition. */
     public void warnOfRollback(Execution execution) {
-        transactions.settings().warnOfRollback(execution);
+        transactions.warnOfRollback(execution);
     }
 
     /** Commits and changes the mode within a block, whose settings stay. */
@@ -162,6 +163,12 @@ public final class DirectConnection implements AutoCloseable {
     /** The modes of the transaction in progress, for {@link #setTransaction}. */
     public Plan.Transacting modes() {
         return transactions.modes();
+    }
+
+    /** Rolls back, and passes on the warning about what stays. */
+    public void rollback(Consumer<Execution.Warning> warnings) {
+        transactions.rollback();
+        transactions.implicitCommits().warn(warnings);
     }
 
     public void forgetDrawnNumbers() {

@@ -14,10 +14,12 @@ import org.jspecify.annotations.Nullable;
 final class SavepointStack {
     private final SessionTransaction transaction;
     private final SettingValues settings;
+    private final ImplicitCommits implicit;
     private final List<Entry> entries = new ArrayList<>();
     private int lastId;
 
-    SavepointStack(SessionTransaction transaction, SettingValues settings) {
+    SavepointStack(SessionTransaction transaction, SettingValues settings, ImplicitCommits implicit) {
+        this.implicit = implicit;
         this.settings = settings;
         this.transaction = transaction;
     }
@@ -29,9 +31,18 @@ final class SavepointStack {
         } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
-        Entry entry = new Entry(++lastId, name, settings.state());
+        Entry entry = new Entry(++lastId, name, settings.state(), implicit.definitions());
         entries.add(entry);
         return entry;
+    }
+
+    /** Sets the savepoints of the transaction before, all at the present state. */
+    void inherit(SavepointStack earlier) {
+        for (Entry entry : earlier.entries) {
+            transaction.save(entries.size());
+            entries.add(entry);
+        }
+        lastId = earlier.lastId;
     }
 
     /** Takes back what was written since; the savepoint stays, later ones go. */
@@ -43,6 +54,9 @@ final class SavepointStack {
             throw SqlErrors.of(failure);
         }
         settings.restore(entries.get(index).settings, options);
+        if (entries.get(index).definitions != implicit.definitions()) {
+            implicit.noteRollback();
+        }
         entries.subList(index + 1, entries.size()).clear();
     }
 
@@ -81,8 +95,10 @@ final class SavepointStack {
         private final int id;
         private final @Nullable String name;
         private final SettingValues.State settings;
+        private final int definitions;
 
-        Entry(int id, @Nullable String name, SettingValues.State settings) {
+        Entry(int id, @Nullable String name, SettingValues.State settings, int definitions) {
+            this.definitions = definitions;
             this.settings = settings;
             this.id = id;
             this.name = name;

@@ -103,7 +103,7 @@ final class SessionConnection extends TransactedConnection {
     }
 
     QueryEngine engine() {
-        return engine;
+        return transactions().engine();
     }
 
     @Override
@@ -151,7 +151,7 @@ final class SessionConnection extends TransactedConnection {
     KeyedQuery prepare(@Nullable String sql, KeyColumns keys) throws SQLException {
         String text = Quoting.requireText(sql);
         try {
-            return KeyedQuery.of(engine().prepare(text, options), keys, engine().catalog());
+            return KeyedQuery.of(new PreparedQuery(this::engine, text, options), keys, engine().catalog());
         } catch (RuntimeException failure) {
             throw SqlErrors.in(dialect(), SqlErrors.of(failure));
         } catch (StackOverflowError tooDeep) {

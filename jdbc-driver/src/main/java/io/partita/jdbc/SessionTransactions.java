@@ -31,6 +31,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +61,7 @@ final class SessionTransactions {
     private volatile @Nullable Current current;
 
     private final SettingValues settings = new SettingValues();
+    private final ImplicitCommits implicit = new ImplicitCommits();
 
     /** The error after which the transaction takes nothing but a rollback, or null. */
     private volatile @Nullable SQLException failedBy;
@@ -116,7 +118,7 @@ final class SessionTransactions {
         Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
-            settings.warnOfRollback(execution);
+            warnOfRollback(execution);
             return new Outcome.Done();
         } else if (plan instanceof Plan.ChangingSettings change) {
             query.warnings().forEach(execution::warn);
@@ -132,9 +134,8 @@ final class SessionTransactions {
             return query.execute(parameters, execution);
         } else if (plan instanceof Plan.OfPort) {
             return query.execute(parameters, execution);
-        } else if (isDefinition(plan)) {
-            commitBefore(execution);
-            return session.execute(query, parameters, execution);
+        } else if (isDefinition(plan) && !draftsDefinitions()) {
+            return define(query, parameters, execution, () -> session.execute(query, parameters, execution));
         }
         settings.warnOfRollback(execution);
         return runner().execute(query, parameters, execution);
@@ -147,9 +148,12 @@ final class SessionTransactions {
         options = execution.options();
         requireNoFailure();
         advisoryLocks.requireHeld();
-        if (isDefinition(query.plan())) {
-            commitBefore(execution);
-            return session.executeEach(query, parameters, execution);
+        if (isDefinition(query.plan()) && !draftsDefinitions()) {
+            return define(
+                    query,
+                    parameters.stream().findFirst().orElse(List.of()),
+                    execution,
+                    () -> session.executeEach(query, parameters, execution));
         }
         return runner().executeEach(query, parameters, execution);
     }
@@ -214,18 +218,69 @@ final class SessionTransactions {
                         && isDefinition(explaining.plan()));
     }
 
-    private void commitBefore(Execution execution) throws SQLException {
+    private boolean draftsDefinitions() {
+        return options.draftsDefinitions(engine.catalog().capabilities());
+    }
+
+    /** The query layer that binds the next statement. */
+    QueryEngine engine() {
+        Current known = current;
+        return known == null ? engine : known.transaction().engine();
+    }
+
+    /** Executes a definition that no transaction can take back. Unless it fails, it commits the one in progress. */
+    private <T> T define(
+            PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution, Supplier<T> definition)
+            throws SQLException {
+        Current open = current;
+        boolean isInBlock = isInProgress();
+        boolean commits = open != null && !options.has(Meaning.WHOLE_MIGRATIONS);
+        boolean hasWork = open != null && open.transaction().hasWork();
+        boolean mayHaveWrites = hasWork && (local() == null || local().hasWrites());
+        if (mayHaveWrites && !commits) {
+            throw SqlErrors.of(
+                    SqlState.TRANSACTION_IN_PROGRESS,
+                    "here nothing can undo a definition, so it would commit the earlier writes of its transaction; commit them first");
+        } else if (hasWork && commits) {
+            ImplicitCommits.rehearse(open.transaction(), query, parameters, execution);
+            commitFor(open, execution);
+            if (mayHaveWrites) {
+                implicit.noteWork();
+            }
+        }
+        T result = definition.get();
+        if (commits && !hasWork && open.isExplicit()) {
+            commitFor(open, execution);
+        }
+        if (isInBlock) {
+            implicit.noteDefinition(query);
+        }
+        return result;
+    }
+
+    /** A block that goes on keeps its modes and the names of its savepoints. */
+    private void commitFor(Current ending, Execution execution) throws SQLException {
         lock.lock();
         try {
-            Current ending = current;
-            if (ending != null && !ending.isEmpty()) {
-                commit(autoCommit || !options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS));
-                execution.warn(new Warning(
-                        Warning.COMMITTED_FIRST, "the transaction was committed before this statement changed tables"));
+            boolean goesOn = !autoCommit && options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS);
+            commit(!goesOn);
+            execution.warn(new Warning(
+                    Warning.COMMITTED_FIRST, "the transaction was committed before this statement changed tables"));
+            if (goesOn) {
+                begin(false, ending.isReadOnly(), ending.level()).savepoints().inherit(ending.savepoints());
             }
         } finally {
             lock.unlock();
         }
+    }
+
+    void warnOfRollback(Execution execution) {
+        settings.warnOfRollback(execution);
+        implicit.warn(execution::warn);
+    }
+
+    ImplicitCommits implicitCommits() {
+        return implicit;
     }
 
     private ExecutionScope runner() {
@@ -276,8 +331,8 @@ final class SessionTransactions {
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         discard();
         SessionTransaction transaction = session.begin(level);
-        Current begun =
-                new Current(transaction, new SavepointStack(transaction, settings), level, isExplicit, isReadOnly);
+        Current begun = new Current(
+                transaction, new SavepointStack(transaction, settings, implicit), level, isExplicit, isReadOnly);
         current = begun;
         return begun;
     }
@@ -298,6 +353,7 @@ final class SessionTransactions {
                         return;
                     }
                     requireNothingInProgress("BEGIN");
+                    implicit.endBlock();
                     begin(
                             true,
                             step.step() == Plan.TransactionStep.BEGIN_READ_ONLY,
@@ -313,6 +369,10 @@ final class SessionTransactions {
                                 Warning.NOTHING_TO_END,
                                 "there is no transaction in progress, so the writes of earlier statements are already stored;"
                                         + " START TRANSACTION begins one"));
+                        if (step.step() == Plan.TransactionStep.ROLLBACK) {
+                            implicit.noteRollback();
+                        }
+                        implicit.endBlock();
                     } else if (step.step() == Plan.TransactionStep.COMMIT) {
                         commitBy(execution);
                     } else {
@@ -400,6 +460,7 @@ final class SessionTransactions {
     /** Commits what there is to commit. Whatever comes of it, the transaction is over. */
     void commit() throws SQLException {
         commit(true);
+        implicit.endBlock();
     }
 
     /** @param endsBlock false if the settings of the transaction go on to the next one */
@@ -467,6 +528,8 @@ final class SessionTransactions {
     void rollback() {
         discard();
         settings.endTransaction(false, options);
+        implicit.noteRollback();
+        implicit.endBlock();
         failedBy = null;
     }
 

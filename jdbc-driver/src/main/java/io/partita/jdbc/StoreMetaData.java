@@ -298,4 +298,25 @@ final class StoreMetaData extends EmptyListings {
     public int getDriverMinorVersion() {
         return VERSION.minor();
     }
+
+    @Override
+    public boolean supportsDataDefinitionAndDataManipulationTransactions() throws SQLException {
+        return draftsDefinitions();
+    }
+
+    @Override
+    public boolean supportsDataManipulationTransactionsOnly() throws SQLException {
+        return !draftsDefinitions();
+    }
+
+    @Override
+    public boolean dataDefinitionCausesTransactionCommit() throws SQLException {
+        return !draftsDefinitions();
+    }
+
+    private boolean draftsDefinitions() {
+        return connection
+                .options()
+                .draftsDefinitions(connection.engine().catalog().capabilities());
+    }
 }

@@ -79,12 +79,18 @@ abstract class TransactedConnection extends ConnectionState implements PartitaCo
                     SqlState.NO_TRANSACTION, "there is nothing to roll back: each statement was committed by itself");
         }
         transactions.rollback();
+        warnOfRollback();
+    }
+
+    private void warnOfRollback() {
+        transactions.implicitCommits().warn(warning -> warn(warning.sqlState(), warning.message()));
     }
 
     @Override
     public final void rollback(@Nullable Savepoint savepoint) throws SQLException {
         requireOpen();
         transactions.rollbackTo(required(savepoint));
+        warnOfRollback();
     }
 
     @Override

@@ -372,6 +372,11 @@ abstract class PgjdbcContract {
                         "SET no_such = 1"))
                 .isEqualTo("#0 0 #0 59s !22023 !42704");
         assertThat(run(connection, "SELECT pg_backend_pid()")).isEqualTo("" + client.getBackendPID());
+        try (PreparedStatement set = connection.prepareStatement("SELECT set_config('application_name', ?, false)")) {
+            set.setString(1, "a'); --");
+            set.execute();
+        }
+        assertThat(run(connection, "SHOW application_name")).isEqualTo("a'); --");
     }
 
     @Test

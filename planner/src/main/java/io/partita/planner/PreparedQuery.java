@@ -1,5 +1,6 @@
 package io.partita.planner;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -38,6 +39,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 public final class PreparedQuery {
     private static final long OUTDATED = -1;
 
-    private final QueryEngine engine;
+    private final Supplier<QueryEngine> engines;
+    private QueryEngine engine;
     private final String text;
     private final SessionOptions options;
     private final List<String> returned;
@@ -56,13 +59,15 @@ public final class PreparedQuery {
     private CompiledStatement compiled;
     private long catalogVersion;
 
-    PreparedQuery(QueryEngine engine, String text, SessionOptions options) {
-        this(engine, options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text, options, List.of());
+    /** Prepares a statement that follows its connection into a draft and back. */
+    public PreparedQuery(Supplier<QueryEngine> engines, String text, SessionOptions options) {
+        this(engines, options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text, options, List.of());
     }
 
-    private PreparedQuery(QueryEngine engine, String text, SessionOptions options, List<String> returned) {
+    private PreparedQuery(Supplier<QueryEngine> engines, String text, SessionOptions options, List<String> returned) {
         this.returned = returned;
-        this.engine = engine;
+        this.engines = engines;
+        this.engine = engines.get();
         this.text = text;
         this.options = options;
         this.catalogVersion = engine.catalog().version();
@@ -71,7 +76,7 @@ public final class PreparedQuery {
 
     /** The same write as if it ended with RETURNING of these attributes, in either dialect. */
     public PreparedQuery returning(List<String> attributes) {
-        return new PreparedQuery(engine, text, options, List.copyOf(attributes));
+        return new PreparedQuery(engines, text, options, List.copyOf(attributes));
     }
 
     private CompiledStatement compile() {
@@ -117,10 +122,29 @@ public final class PreparedQuery {
     /** What another query layer needs to prepare the same statement. */
     public record Source(String text, SessionOptions options, List<String> returned, Map<Integer, SqlType> times) {
         public PreparedQuery prepareIn(QueryEngine other) {
-            PreparedQuery query = new PreparedQuery(other, text, options, returned);
+            PreparedQuery query = new PreparedQuery(() -> other, text, options, returned);
             query.setTimeParameters(times);
             return query;
         }
+    }
+
+    /** Returns the statement as a query layer has to execute it. */
+    public PreparedQuery in(QueryEngine other) {
+        follow();
+        return engine.equals(other) ? this : source().prepareIn(other);
+    }
+
+    private void follow() {
+        QueryEngine now = engines.get();
+        if (!now.equals(engine)) {
+            engine = now;
+            catalogVersion = OUTDATED;
+        }
+    }
+
+    /** What the store of the statement can do. */
+    public Capabilities capabilities() {
+        return engine.catalog().capabilities();
     }
 
     public Source source() {
@@ -163,7 +187,10 @@ public final class PreparedQuery {
      * @throws QueryException if it is refused or fails
      */
     public Outcome execute(List<@Nullable AttributeValue> parameters, Execution execution) {
-        setClock(execution, null);
+        follow();
+        if (!execution.isInDraft()) {
+            setClock(execution, null);
+        }
         return execute(parameters, execution, engine.executor());
     }
 
@@ -207,7 +234,7 @@ public final class PreparedQuery {
         }
     }
 
-    private void enter(Transaction transaction, Execution execution) {
+    void enter(Transaction transaction, Execution execution) {
         setClock(execution, transaction);
         if (options.has(Meaning.KEYS_IN_SNAPSHOT)) {
             transaction.readKeysInSnapshot();
@@ -462,7 +489,8 @@ public final class PreparedQuery {
         return plan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write());
     }
 
-    private static List<BatchResult> oneByOne(
+    /** Executes the entries of a batch in turn, and goes on after one that fails. */
+    public static List<BatchResult> oneByOne(
             List<List<@Nullable AttributeValue>> parameters,
             Function<List<@Nullable AttributeValue>, Outcome> execute) {
         List<BatchResult> results = new ArrayList<>(parameters.size());
@@ -549,6 +577,9 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement executable() {
+        if (catalogVersion == OUTDATED) {
+            current();
+        }
         compiled.samples().renew(engine.catalog().samples());
         if (writesRows(compiled.plan())) {
             compiled.definitions().refreshViewsAndTypes();
@@ -557,6 +588,7 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement current() {
+        follow();
         long version = engine.catalog().version();
         if (version != catalogVersion) {
             compiled = compile();

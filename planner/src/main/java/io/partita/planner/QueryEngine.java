@@ -13,9 +13,11 @@ import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.KindredSchemaStore;
 import io.partita.planner.execute.access.PatientStore;
 import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.lock.ConnectionLocks;
 import io.partita.planner.execute.write.lock.RowLocks;
+import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.execute.write.transaction.Commit;
 import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -56,6 +58,7 @@ public final class QueryEngine implements AutoCloseable {
     private final InstantSource clock;
     private final Workers.Pause pause;
     private final Runnable stopWorkers;
+    private final Workers workers;
 
     /** The query layer over a store, with the system's clock and workers of its own. */
     public QueryEngine(ItemStore store) {
@@ -110,6 +113,7 @@ public final class QueryEngine implements AutoCloseable {
         this.clock = clock;
         this.pause = workers.pause();
         this.stopWorkers = stopWorkers;
+        this.workers = workers;
     }
 
     /** Workers that do everything in the thread of their caller. */
@@ -119,7 +123,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Prepares a statement as {@link PreparedQuery#prepare} says. */
     public PreparedQuery prepare(String text, SessionOptions options) {
-        return new PreparedQuery(this, text, options);
+        return new PreparedQuery(() -> this, text, options);
     }
 
     /** Begins a transaction; {@link PreparedQuery#execute(List, Execution, Transaction)} executes its statements. */
@@ -183,6 +187,20 @@ public final class QueryEngine implements AutoCloseable {
 
     public SqlCatalog catalog() {
         return catalog;
+    }
+
+    Transactions transactions() {
+        return transactions;
+    }
+
+    /** Holds no table yet. */
+    TableHolds holds(@Nullable Supplier<TransactionLocks> locks) {
+        return new TableHolds(catalog, clock, workers, transactions, locks);
+    }
+
+    /** A query layer with the same workers over another store. It needs no closing. */
+    QueryEngine over(ItemStore other) {
+        return new QueryEngine(other, null, clock, catalog.leases()::nanoTime, workers, (delay, task) -> {}, () -> {});
     }
 
     StatementCompiler compiler() {

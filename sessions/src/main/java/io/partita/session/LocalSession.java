@@ -5,6 +5,8 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import java.util.List;
@@ -14,13 +16,31 @@ import org.jspecify.annotations.Nullable;
 public record LocalSession(QueryEngine engine) implements SqlSession {
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        return query.execute(parameters, execution);
+        if (query.lastPlan() instanceof Plan.Writing) {
+            execution.blocks().clear();
+        }
+        try {
+            return query.execute(parameters, execution);
+        } catch (QueryException failure) {
+            if (!execution.options().keepsStatementsWhole(engine.catalog().capabilities())
+                    || !LocalTransaction.callsForDraft(engine, query, failure, execution)) {
+                throw failure;
+            }
+        }
+        LocalTransaction own = begin(Isolation.READ_COMMITTED);
+        try {
+            Outcome outcome = own.executeLarge(query, parameters, execution);
+            own.commitWithoutToken(execution.options());
+            return outcome;
+        } finally {
+            own.discard();
+        }
     }
 
     @Override
     public List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        return query.executeEach(parameters, execution);
+        return query.in(engine).executeEach(parameters, execution);
     }
 
     @Override

@@ -1,26 +1,41 @@
 package io.partita.session;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.Draft;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.PlanExecutor;
+import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.transaction.Commit;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction in this process, with its savepoints. */
 public final class LocalTransaction implements SessionTransaction {
+
+    /** In front of a draft, a transaction keeps no more items than this from one statement to the next. */
+    private static final int BUFFERED_ITEMS = 2_000;
+
     private final QueryEngine engine;
     private final Transaction transaction;
-    private final List<Savepoint> savepoints = new ArrayList<>();
+    private final List<Saved> savepoints = new ArrayList<>();
+    private volatile @Nullable Draft draft;
     private volatile long savedBytes;
+
+    private record Saved(Savepoint items, DraftStore.Mark draft) {}
 
     LocalTransaction(QueryEngine engine, Transaction transaction) {
         this.engine = engine;
@@ -29,18 +44,122 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        return query.execute(parameters, execution, transaction);
+        if (StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES) {
+            return execution.options().draftsDefinitions(engine.catalog().capabilities())
+                    ? draft().execute(query, parameters, execution)
+                    : rehearse(query, parameters, execution);
+        }
+        execution.blocks().clear();
+        while (true) {
+            try {
+                return admitted(query, execution).execute(parameters, execution, transaction);
+            } catch (QueryException failure) {
+                if (!callsForDraft(engine, query, failure, execution)) {
+                    throw failure;
+                } else if (transaction.size() <= BUFFERED_ITEMS) {
+                    return executeLarge(query, parameters, execution);
+                }
+                execution.blocks().rewind();
+                draft().flush(execution);
+            }
+        }
+    }
+
+    private Outcome rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        if (draft != null) {
+            draft.rehearse(query, parameters, execution);
+        } else if (hasWrites()) {
+            try (Draft copy = Draft.forRehearsal(engine, transaction)) {
+                copy.rehearse(query, parameters, execution);
+            }
+        }
+        return new Outcome.Done();
+    }
+
+    public boolean hasWrites() {
+        return transaction.hasWrites();
+    }
+
+    /** Executes a write again that has proved too large for one commit. */
+    Outcome executeLarge(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        execution.blocks().rewind();
+        draft().admit(query.lastPlan(), execution);
+        return draft().execute(query, parameters, execution);
+    }
+
+    static boolean callsForDraft(QueryEngine engine, PreparedQuery query, QueryException failure, Execution execution) {
+        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
+                && query.lastPlan() instanceof Plan.Writing
+                && execution.options().allowsDrafts(engine.catalog().capabilities())
+                && Draft.isPermitted(engine, query.lastPlan());
+    }
+
+    private Draft draft() {
+        Draft known = draft;
+        if (known == null) {
+            known = new Draft(engine, transaction);
+            draft = known;
+        }
+        return known;
+    }
+
+    /** Only edition 2 takes a draft to save memory, because a transaction of edition 1 that fits one commit locks no table. */
+    private PreparedQuery admitted(PreparedQuery query, Execution execution) {
+        Draft known = draft;
+        if (known != null
+                || execution.options().draftsDefinitions(engine.catalog().capabilities())) {
+            transaction.limitHeap(execution.options().maxIntermediateBytes());
+        }
+        if (known == null) {
+            return query.in(engine);
+        } else if (transaction.size() > BUFFERED_ITEMS) {
+            known.flush(execution);
+        }
+        PreparedQuery own = query.in(known.engine());
+        known.admit(own.plan(), execution);
+        return own;
+    }
+
+    @Override
+    public QueryEngine engine() {
+        Draft known = draft;
+        return known == null ? engine : known.engine();
+    }
+
+    /** As much of its own catalog as another process needs to bind statements, or null if it has none. */
+    public @Nullable AttributeValue outline() {
+        Draft known = draft;
+        return known == null ? null : known.outline();
     }
 
     @Override
     public List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        return query.executeEach(parameters, execution, transaction);
+        if (!(query.lastPlan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write()))) {
+            return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
+        }
+        execution.blocks().clear();
+        while (true) {
+            PreparedQuery own = admitted(query, execution);
+            Savepoint before = transaction.save();
+            List<BatchResult> results = own.executeEach(parameters, execution, transaction);
+            if (results.stream()
+                    .noneMatch(result -> result instanceof BatchResult.Failed failed
+                            && callsForDraft(engine, query, failed.failure(), execution))) {
+                return results;
+            }
+            transaction.restore(before);
+            if (transaction.size() == 0) {
+                return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
+            }
+            execution.blocks().rewind();
+            draft().flush(execution);
+        }
     }
 
     @Override
     public boolean hasBegun() {
-        return transaction.hasBegun();
+        return transaction.hasBegun() || draft != null;
     }
 
     @Override
@@ -61,23 +180,36 @@ public final class LocalTransaction implements SessionTransaction {
     @Override
     public void save(int position) {
         savepoints.subList(position, savepoints.size()).clear();
-        savepoints.add(transaction.save());
-        savedBytes = Transaction.heapBytesBetween(savepoints.get(0), savepoints.get(position));
+        Draft known = draft;
+        savepoints.add(new Saved(transaction.save(), known == null ? DraftStore.Mark.START : known.mark()));
+        savedBytes = Transaction.heapBytesBetween(
+                savepoints.get(0).items(), savepoints.get(position).items());
     }
 
     @Override
     public void restore(int position) {
-        transaction.restore(savepoints.get(position));
+        transaction.restore(savepoints.get(position).items());
+        if (draft != null) {
+            draft.restore(savepoints.get(position).draft());
+        }
     }
 
     @Override
-    public @Nullable LocalCommit end(String token) {
+    public @Nullable SessionCommit end(String token) {
+        if (draft != null) {
+            RequestToken given = new RequestToken(token);
+            return new DraftedCommit(draft, given.isUnique() ? given : RequestToken.unique(UUID.fromString(token)));
+        }
         Commit commit = transaction.end(token);
         return commit == null ? null : new LocalCommit(engine, commit);
     }
 
     /** Ends and commits it for a client that cannot ask for the outcome later. It fails as {@link QueryEngine#send} does. */
     public void commitWithoutToken(SessionOptions options) {
+        if (draft != null) {
+            draft.commit(RequestToken.unique(UUID.randomUUID()), options);
+            return;
+        }
         Commit commit = transaction.end(null);
         if (commit != null) {
             engine.send(commit, options);
@@ -100,6 +232,9 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void discard() {
+        if (draft != null) {
+            draft.close();
+        }
         transaction.discard();
     }
 }

@@ -75,7 +75,10 @@ public final class CopyLoad {
             step.prepare(heapBytes > memory / TRANSACTION_FACTOR || rows.size() > TransactionLimit.PARTITA.items() / 2);
             if (target.isInTransaction()) {
                 inOpenTransaction(insert, rows);
-            } else if (heapBytes > memory / TRANSACTION_FACTOR) {
+            } else if (execution.options().draftsDefinitions(insert.capabilities())
+                    && execution.options().keepsStatementsWhole(insert.capabilities())) {
+                inOwnTransaction(insert, rows);
+            } else if (heapBytes > memory / TRANSACTION_FACTOR || rows.size() > TransactionLimit.PARTITA.items()) {
                 inParts(insert, rows);
             } else {
                 atomically(insert, rows);

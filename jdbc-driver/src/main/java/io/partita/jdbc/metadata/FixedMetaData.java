@@ -536,21 +536,6 @@ public abstract class FixedMetaData implements DatabaseMetaData, SelfWrapper {
     }
 
     @Override
-    public final boolean supportsDataDefinitionAndDataManipulationTransactions() throws SQLException {
-        return false;
-    }
-
-    @Override
-    public final boolean supportsDataManipulationTransactionsOnly() throws SQLException {
-        return true;
-    }
-
-    @Override
-    public final boolean dataDefinitionCausesTransactionCommit() throws SQLException {
-        return true;
-    }
-
-    @Override
     public final boolean dataDefinitionIgnoredInTransactions() throws SQLException {
         return false;
     }

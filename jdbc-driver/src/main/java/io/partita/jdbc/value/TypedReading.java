@@ -47,13 +47,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Attribute values as objects of a class that the caller names: what {@code getObject(column, type)} gives. */
 public final class TypedReading {
-    private static final Map<Class<?>, Conversion> CONVERSIONS = conversions();
+    private static final Map<Class<?>, ValueConversion> CONVERSIONS = conversions();
     private static final Map<Class<?>, TimeConversion> TIMES = times();
 
     private TypedReading() {}
 
     /** One way to read a value. */
-    private interface Conversion {
+    private interface ValueConversion {
         @Nullable
         Object read(AttributeValue value) throws SQLException;
     }
@@ -82,7 +82,7 @@ public final class TypedReading {
         if (time != null) {
             return type.cast(time.read(times, value));
         }
-        Conversion conversion = CONVERSIONS.get(type);
+        ValueConversion conversion = CONVERSIONS.get(type);
         if (conversion != null) {
             return type.cast(conversion.read(value));
         } else if (type.isPrimitive()) {
@@ -105,8 +105,8 @@ public final class TypedReading {
                                 .toList());
     }
 
-    private static Map<Class<?>, Conversion> conversions() {
-        Map<Class<?>, Conversion> conversions = new LinkedHashMap<>();
+    private static Map<Class<?>, ValueConversion> conversions() {
+        Map<Class<?>, ValueConversion> conversions = new LinkedHashMap<>();
         conversions.put(Object.class, NaturalReading::of);
         conversions.put(String.class, ScalarReading::text);
         conversions.put(Boolean.class, ScalarReading::bool);
@@ -134,7 +134,7 @@ public final class TypedReading {
         return Map.copyOf(conversions);
     }
 
-    private static void putNumbers(Map<Class<?>, Conversion> conversions) {
+    private static void putNumbers(Map<Class<?>, ValueConversion> conversions) {
         conversions.put(BigDecimal.class, ScalarReading::decimal);
         conversions.put(Number.class, ScalarReading::decimal);
         conversions.put(BigInteger.class, TypedReading::bigInteger);
@@ -192,7 +192,7 @@ public final class TypedReading {
         Object parse(String text) throws MalformedURLException;
     }
 
-    private static void putParsed(Map<Class<?>, Conversion> conversions, Class<?> type, TextParser parser) {
+    private static void putParsed(Map<Class<?>, ValueConversion> conversions, Class<?> type, TextParser parser) {
         conversions.put(type, value -> {
             String text = ScalarReading.text(value);
             try {

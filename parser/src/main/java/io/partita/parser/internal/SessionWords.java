@@ -35,6 +35,7 @@ final class SessionWords {
                         case PartitaLexer.IDENTIFIER, PartitaLexer.NAME_AFTER_NUMBER ->
                             TYPES.getOrDefault(word(tokens, at), PartitaLexer.IDENTIFIER);
                         case PartitaLexer.NATIONAL_STRING, PartitaLexer.ESCAPED_STRING -> PartitaLexer.STRING;
+                        case PartitaLexer.NUMBERED_PARAMETER -> PartitaLexer.PARAMETER;
                         case PartitaLexer.BACKQUOTED_NAME -> PartitaLexer.QUOTED_NAME;
                         default -> tokens.type(at);
                     });

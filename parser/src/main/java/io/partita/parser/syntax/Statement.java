@@ -55,6 +55,9 @@ public sealed interface Statement extends Node {
     /** SHOW of one setting, whose name is in lower case, or SHOW ALL. */
     record ShowSetting(Optional<String> name, Position position) implements Statement {}
 
+    /** A call of {@code set_config} whose value is the first parameter. */
+    record SetFromParameter(String name, boolean isLocal, Position position) implements Statement {}
+
     /** DECLARE. The text of its query ends where the statement does. */
     record DeclareCursor(String name, boolean isHeld, String query, Position position) implements Statement {}
 

@@ -33,6 +33,6 @@ record ClientSession(
     }
 
     PreparedQuery prepare(String text) {
-        return connection.engine().prepare(text, settings.options());
+        return new PreparedQuery(connection::engine, text, settings.options());
     }
 }

@@ -56,6 +56,10 @@ final class Portal {
         this.tag = statement.tag();
     }
 
+    List<@Nullable AttributeValue> parameters() {
+        return parameters;
+    }
+
     FormatCodes formats() {
         return formats;
     }
@@ -160,7 +164,11 @@ final class Portal {
             }
         }
         Outcome outcome = session.connection().execute(query, parameters, execution);
-        if (effect == StatementEffect.DEFINES) {
+        if (effect == StatementEffect.DEFINES
+                && !execution
+                        .options()
+                        .draftsDefinitions(
+                                session.connection().engine().catalog().capabilities())) {
             session.block().noteDefinition();
         }
         if (outcome instanceof Outcome.Rows result) {

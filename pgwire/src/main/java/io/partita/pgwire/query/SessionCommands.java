@@ -2,7 +2,7 @@ package io.partita.pgwire.query;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Statement;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
@@ -27,13 +27,20 @@ final class SessionCommands {
 
     /** Returns the command of a prepared statement, or null if the connection executes it. */
     static @Nullable SessionCommand of(PreparedQuery query, CommandTag tag, ClientSession session) {
-        if (query.lastPlan() instanceof Plan.ChangingSettings plan && tag.hasCount()) {
-            return new OneText(session.out(), "set_config", () -> setConfig(query, plan, session));
+        if (query.lastPlan() instanceof Plan.ChangingSettings && tag.hasCount()) {
+            return new OneText(session.out(), "set_config", "", portal -> setConfig(query, session));
         }
         Statement statement = query.lastPlan() instanceof Plan.OfPort plan ? plan.statement() : null;
         if (statement instanceof Statement.ShowSetting show) {
             String name = show.name().orElseThrow();
-            return new OneText(session.out(), name, () -> session.settings().propertyValue(name));
+            return new OneText(
+                    session.out(), name, "", portal -> session.settings().propertyValue(name));
+        } else if (statement instanceof Statement.SetFromParameter call) {
+            return new OneText(
+                    session.out(),
+                    "set_config",
+                    "SELECT CAST($1 AS TEXT)",
+                    portal -> setConfig(call, portal.parameters(), session));
         } else if (statement instanceof Statement.DeclareCursor declare) {
 
             return new Declare(session, declare.name(), declare.isHeld(), placedQuery(declare));
@@ -54,8 +61,20 @@ final class SessionCommands {
                 + declare.query();
     }
 
-    private static String setConfig(PreparedQuery query, Plan.ChangingSettings plan, ClientSession session)
+    private static String setConfig(
+            Statement.SetFromParameter call, List<@Nullable AttributeValue> parameters, ClientSession session)
             throws SQLException {
+        if (parameters.isEmpty() || !(parameters.get(0) instanceof AttributeValue.StringValue text)) {
+            throw WireError.BAD_TEXT.of("set_config needs a text as its value; RESET gives a setting its default");
+        }
+        return setConfig(
+                session.prepare("SELECT set_config('%s', '%s', %s)"
+                        .formatted(call.name().replace("'", "''"), text.value().replace("'", "''"), call.isLocal())),
+                session);
+    }
+
+    private static String setConfig(PreparedQuery query, ClientSession session) throws SQLException {
+        Plan.ChangingSettings plan = (Plan.ChangingSettings) query.lastPlan();
         session.settings().requireAllowed(plan);
         Activity.Task task = session.activity().newTask();
         task.run(() -> session.connection().execute(query, List.of(), task.execution()));
@@ -129,9 +148,12 @@ final class SessionCommands {
         }
     }
 
-    /** A command that answers with one value. */
-    private record OneText(Outbox out, String name, CallLimit.Calls<String, SQLException> answer)
-            implements SessionCommand {
+    private interface TextAnswer {
+        String of(Portal portal) throws SQLException;
+    }
+
+    /** A command that answers with one value. Its query only describes its parameters. */
+    private record OneText(Outbox out, String name, String query, TextAnswer answer) implements SessionCommand {
         @Override
         public List<ResultField> fields() {
             return List.of(new ResultField(name, WireType.TEXT, -1, ValueForm.NONE, true));
@@ -139,7 +161,7 @@ final class SessionCommands {
 
         @Override
         public long run(Portal portal) throws SQLException {
-            byte[] value = answer.make().getBytes(UTF_8);
+            byte[] value = answer.of(portal).getBytes(UTF_8);
             out.begin(ServerMessage.DATA_ROW).int16(1).value(value).end();
             return 1;
         }

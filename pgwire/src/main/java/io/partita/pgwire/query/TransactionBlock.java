@@ -161,7 +161,7 @@ final class TransactionBlock {
             }
         } finally {
             if (wasOpen) {
-                connection.jdbc().rollback();
+                connection.rollback(warning -> activity.warn(warning.sqlState(), warning.message()));
                 connection.jdbc().setAutoCommit(true);
             }
         }

@@ -31,6 +31,7 @@ record SessionBinder(Binding binding) {
                     ((Statement.QueryStatement) StatementParser.parse(query)).query(), binding.fixed());
         }
         boolean isOfPort = statement instanceof Statement.ShowSetting
+                || statement instanceof Statement.SetFromParameter
                 || statement instanceof Statement.DeclareCursor
                 || statement instanceof Statement.FetchCursor
                 || statement instanceof Statement.Discard;

@@ -12,7 +12,8 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 
 /** The commit of a transaction in a server. The client knows only its token, and so can settle it, but not send it again. */
-record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken unique) implements SessionCommit {
+record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken unique, boolean hasDefinitions)
+        implements SessionCommit {
     @Override
     public String token() {
         return unique.text();
@@ -33,6 +34,10 @@ record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken 
                     case NOT_COMMITTED -> throw lost.ofTransaction();
                     case UNKNOWN -> throw lost.ofWrite();
                 }
+            }
+        } finally {
+            if (hasDefinitions) {
+                session.engine().catalog().invalidateAll();
             }
         }
     }

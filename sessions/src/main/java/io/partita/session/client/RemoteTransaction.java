@@ -3,7 +3,9 @@ package io.partita.session.client;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.Draft;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -14,9 +16,11 @@ import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
 import io.partita.session.StatementEffect;
+import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +39,10 @@ final class RemoteTransaction implements SessionTransaction {
     private volatile SessionRequest.Mode mode;
     private volatile @Nullable SessionChannel channel;
     private volatile boolean isLocal;
+
+    /** Null until the transaction has a definition in a session. */
+    private volatile @Nullable QueryEngine imitation;
+
     private volatile boolean hasBegun;
     private volatile @Nullable Execution running;
 
@@ -53,7 +61,25 @@ final class RemoteTransaction implements SessionTransaction {
             return session.execute(query, parameters, execution);
         }
         RemoteExecution remote = run(session.request(query, List.of(parameters), false, execution, mode), execution);
-        return remote == null ? local.execute(query, parameters, execution) : remote.outcome();
+        Outcome outcome = remote == null ? local.execute(query, parameters, execution) : remote.outcome();
+        followIf(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
+        return outcome;
+    }
+
+    /** The statement has happened, so its time-out must not keep this process from learning of it. */
+    private void followIf(boolean hasOtherDefinitions) {
+        RemoteSession.Answered answered =
+                hasOtherDefinitions ? ask(new SessionRequest.Outline(), CallLimit.none()) : null;
+        if (answered != null
+                && answered.reply().orThrow() instanceof Payload.Outline outline
+                && outline.catalog() != null) {
+            imitation = Draft.imitation(session.engine(), outline.catalog());
+        }
+    }
+
+    @Override
+    public QueryEngine engine() {
+        return Objects.requireNonNullElse(imitation, local.engine());
     }
 
     @Override
@@ -61,6 +87,7 @@ final class RemoteTransaction implements SessionTransaction {
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         return BatchParts.execute(parameters, part -> {
             RemoteExecution remote = run(session.request(query, part, true, execution, mode), execution);
+            followIf(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
             return remote == null ? local.executeEach(query, part, execution) : remote.batch();
         });
     }
@@ -148,6 +175,7 @@ final class RemoteTransaction implements SessionTransaction {
     @Override
     public void restore(int position) {
         perform(new SessionRequest.Restore(position), () -> local.restore(position));
+        followIf(imitation != null);
     }
 
     @Override
@@ -158,7 +186,7 @@ final class RemoteTransaction implements SessionTransaction {
             SessionChannel bound = channel;
             return bound == null
                     ? local.end(token)
-                    : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)));
+                    : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)), imitation != null);
         } finally {
             lock.unlock();
         }

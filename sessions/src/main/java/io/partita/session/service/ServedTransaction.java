@@ -1,18 +1,22 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.LocalCommit;
 import io.partita.session.LocalSession;
 import io.partita.session.LocalTransaction;
+import io.partita.session.SessionCommit;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of a session in a server, from its first request until its commit is sent. Any thread may measure it. */
@@ -63,25 +67,33 @@ final class ServedTransaction {
         transaction.restore(position);
     }
 
-    Payload commit(String token, SessionOptions options) {
+    Payload commit(String token, SessionOptions options, Consumer<Execution.Progress> progress) {
         require(new RequestToken(token).isUnique(), "the commit has no unique token");
         LocalTransaction ending = current;
         try {
             // There is none if all its statements have failed while they were prepared.
-            LocalCommit commit = ending == null ? null : ending.end(token);
+            SessionCommit commit = ending == null ? null : ending.end(token);
             if (commit == null) {
                 discard();
                 return new Payload.Committed(List.of());
             }
-            send(commit, options);
-            return new Payload.Committed(commit.commit().tables().toList());
+            if (commit instanceof LocalCommit local) {
+                send(commit, options);
+                return new Payload.Committed(local.commit().tables().toList());
+            }
+            Execution reporting = Execution.of(options);
+            reporting.onProgress(progress);
+            return reporting.apply(() -> {
+                send(commit, options);
+                return new Payload.Committed(List.of());
+            });
         } finally {
             current = null;
         }
     }
 
     /** Only this node has the writes, so it sends them once more before it leaves an unknown outcome to the client. */
-    private void send(LocalCommit commit, SessionOptions options) {
+    private void send(SessionCommit commit, SessionOptions options) {
         try {
             commit.send(options);
         } catch (QueryException failure) {
@@ -90,6 +102,17 @@ final class ServedTransaction {
                 throw failure;
             }
         }
+    }
+
+    /** The query layer that binds the statements of the session now. */
+    QueryEngine engine() {
+        LocalTransaction transaction = current;
+        return transaction == null ? workspace.engine() : transaction.engine();
+    }
+
+    Payload outline() {
+        LocalTransaction transaction = current;
+        return new Payload.Outline(transaction == null ? null : transaction.outline());
     }
 
     void discard() {

@@ -112,7 +112,9 @@ final class SessionState {
         } else if (request instanceof SessionRequest.Explain explain) {
             return explain(explain);
         } else if (request instanceof SessionRequest.Commit commit) {
-            return transaction.commit(commit.token(), granted(commit.options()));
+            return transaction.commit(commit.token(), granted(commit.options()), progress);
+        } else if (request instanceof SessionRequest.Outline) {
+            return transaction.outline();
         } else if (request instanceof SessionRequest.Close close) {
             closeResult(close.result());
         } else if (request instanceof SessionRequest.Save save) {
@@ -139,7 +141,7 @@ final class SessionState {
     }
 
     private Payload explain(SessionRequest.Explain request) {
-        PreparedQuery query = granted(request.source()).prepareIn(workspace.engine());
+        PreparedQuery query = granted(request.source()).prepareIn(transaction.engine());
         if (query.parameters().size() != request.parameters().size()) {
             throw new QueryException(QueryErrorCode.PARAMETER_MISMATCH, "a plan needs a value for each parameter");
         }
@@ -154,7 +156,12 @@ final class SessionState {
 
         stopper.watch(statement);
 
-        return statement.execution().apply(() -> run(source.prepareIn(workspace.engine()), request, statement));
+        return statement
+                .execution()
+                .apply(() -> run(
+                        source.prepareIn(request.mode().inTransaction() ? transaction.engine() : workspace.engine()),
+                        request,
+                        statement));
     }
 
     private Payload run(PreparedQuery query, SessionRequest.Execute request, ServedStatement statement) {
@@ -165,11 +172,10 @@ final class SessionState {
                 || plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.OfPort
                 || (plan instanceof Plan.LockingTables && !inTransaction)
-                || (effect == StatementEffect.DEFINES && inTransaction)
                 || (request.isBatch() && plan instanceof Plan.Reading)) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
-        } else if (effect != StatementEffect.DEFINES) {
+        } else if (effect != StatementEffect.DEFINES || inTransaction) {
             statement.tieToClient();
             stopper.watch(statement);
         }

@@ -37,5 +37,8 @@ public sealed interface Payload {
     /** The tables that a commit has written or checked. */
     record Committed(List<String> tables) implements Payload {}
 
+    /** The definitions of a transaction, or null if it has none. */
+    record Outline(@Nullable AttributeValue catalog) implements Payload {}
+
     record Failed(Failure failure) implements Payload {}
 }

@@ -112,7 +112,11 @@ final class Revisions {
             .with(Reply.Held.class, "NOTHING STATE WORK")
             .with(Execution.Progress.class, "task rows total")
             .adding(3, SessionOptions.class, "edition", 1)
-            .adding(3, WorkLimits.class, "maxWriteBytes", 0L);
+            .adding(3, WorkLimits.class, "maxWriteBytes", 0L)
+            .adding(3, SessionRequest.class, "Outline", null)
+            .with(SessionRequest.Outline.class, "")
+            .adding(3, Payload.class, "Outline", null)
+            .with(Payload.Outline.class, "catalog");
 
     private Revisions() {}
 }

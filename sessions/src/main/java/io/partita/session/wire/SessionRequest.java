@@ -49,6 +49,9 @@ public sealed interface SessionRequest {
 
     record Discard() implements SessionRequest {}
 
+    /** Asks for the definitions of the transaction, by which the driver binds its next statements. */
+    record Outline() implements SessionRequest {}
+
     /** What an execution has beside its options. */
     record Settings(
             long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn, Map<String, String> shown) {}

@@ -17,6 +17,9 @@ public record CallerRights(String user, Set<String> denied) {
 
     public static final CallerRights UNKNOWN = new CallerRights("", Set.of());
 
+    /** Stands for the rights to read, write, create, alter and drop a whole table, all together. */
+    public static final String OWNING = "Owning";
+
     public CallerRights {
         denied = Set.copyOf(denied);
     }

@@ -13,6 +13,7 @@ import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Meaning;
@@ -69,7 +70,9 @@ public final class ViewBinder {
             binding.catalog()
                     .settled(
                             table,
-                            !table.name().equals(view.successor().before().table()),
+                            table.name().equals(view.successor().before().table())
+                                    ? TableIntent.READ
+                                    : TableIntent.DEFINE,
                             binding.options());
         }
         BoundView bound;

@@ -9,6 +9,7 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Execution.Warning;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,9 @@ final class ChunkedWrites implements AutoCloseable {
     /** Sends what is left. */
     Written finish() {
         send();
-        if (written >= WORTH_A_WARNING && !(context.store() instanceof UndoingStore)) {
+        if (written >= WORTH_A_WARNING
+                && !context.execution().isInDraft()
+                && !(context.store() instanceof UndoingStore)) {
             context.execution()
                     .warn(new Warning(
                             Warning.NOT_ATOMIC,
@@ -88,6 +91,8 @@ final class ChunkedWrites implements AutoCloseable {
         }
         if (first != null) {
             throw first;
+        } else if (context.execution().isInDraft()) {
+            context.execution().report(new Execution.Progress("rows " + verb, written, 0));
         }
         // After the count, which must be complete if the images exceed the bound.
         results.forEach(result -> holdImages(result.written()));

@@ -57,7 +57,13 @@ public final class IdentityValues implements RowDefaults.Numbering {
         Block block = blocks.get(sequence);
         if (block == null || block.isUsedUp()) {
             int size = block == null ? rows : (int) Math.min(2L * block.size(), LARGEST_BLOCK);
-            Sequence taken = sequences.take(sequence, size, cost -> execution.addRequest(cost, 0, 0));
+            Sequence taken = execution
+                    .blocks()
+                    .take(
+                            sequence,
+                            size,
+                            Sequence.class,
+                            () -> sequences.take(sequence, size, cost -> execution.addRequest(cost, 0, 0)));
             block = new Block(taken, taken.taken() + size, size);
         }
         blocks.put(sequence, new Block(block.sequence().after(1), block.end(), block.size()));

@@ -287,13 +287,18 @@ public final class SqlCatalog {
         return historyDays(table) > 0;
     }
 
+    /** What the store is sure to refuse the caller on a table. */
+    public CallerRights rights(String table) {
+        return cache.rights(table);
+    }
+
     /** For how many days a table keeps its history, or 0; not cached. */
     public int historyDays(String table) {
         try {
             RecoveryWindow window = store.backups().window(table);
             return window == null ? 0 : window.days();
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
+            if (failure.code() == ErrorCode.NOT_SUPPORTED || failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return 0;
             }
             throw QueryException.of(failure);
@@ -483,7 +488,7 @@ public final class SqlCatalog {
             return table.withSettings(table.settings()
                     .withCapacity(store.capacity().describe(table.name()).settings()));
         } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.NOT_SUPPORTED) {
+            if (failure.code() == ErrorCode.NOT_SUPPORTED || failure.code() == ErrorCode.RESOURCE_NOT_FOUND) {
                 return table;
             }
             throw QueryException.of(failure);

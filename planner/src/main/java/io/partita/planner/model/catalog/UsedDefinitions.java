@@ -118,7 +118,7 @@ public final class UsedDefinitions {
         List<ColumnDefinition> after = isRewriting
                 ? change.steps().schema().columns()
                 : now.definition().columns();
-        return (!isRewriting || change.steps().staged().isEmpty())
+        return (!isRewriting || (change.steps().staged().isEmpty() && change.draft() == null))
                 && now.description().created().equals(planned.description().created())
                 && after.size() >= before.size()
                 && IntStream.range(0, before.size())

@@ -13,16 +13,29 @@ import org.jspecify.annotations.Nullable;
  * @param owner the client that is working on it
  * @param renewed the heartbeat of the owner, which rises with each renewal, or {@link #RELEASED}
  * @param reserved the attributes that other clients may not store meanwhile, or null if they may not write at all. Drivers of 0.4.0 wait in both cases
+ * @param draft null unless the change is a part of the commit of a draft, whose journal has the lease
  */
 public record PendingChange(
-        String owner, long renewed, Steps steps, @Nullable List<String> reserved) {
+        String owner,
+        long renewed,
+        Steps steps,
+        @Nullable List<String> reserved,
+        @Nullable DraftMark draft) {
     /** The heartbeat of a change that any client may take over at once. */
     public static final long RELEASED = 0;
 
     /** A change that holds up all writers. */
     public PendingChange(String owner, long renewed, Steps steps) {
-        this(owner, renewed, steps, null);
+        this(owner, renewed, steps, null, null);
     }
+
+    /**
+     * Ties a table to the commit of a draft.
+     *
+     * @param number tells the table from the others of the draft while their names change
+     * @param isApplied whether the table has its new schema
+     */
+    public record DraftMark(String journal, int number, boolean isApplied) {}
 
     public boolean holdsUp(TableIntent intent) {
         return switch (intent) {
@@ -85,6 +98,14 @@ public record PendingChange(
         public static Steps following(List<Follower> followers, TableSchema schema) {
             return new Steps(
                     true, false, List.of(), List.of(), Map.of(), List.of(), List.of(), false, followers, false,
+                    List.of(), schema);
+        }
+
+        /** Steps that only replace the indexes and the schema. */
+        public static Steps reshaping(
+                boolean hidesRows, List<String> dropped, List<AddedIndex> added, TableSchema schema) {
+            return new Steps(
+                    hidesRows, false, dropped, List.of(), Map.of(), List.of(), added, false, List.of(), false,
                     List.of(), schema);
         }
 

@@ -40,6 +40,9 @@ final class RulesEncoding {
     /** The version of release 0.3.0, which rules keep unless they need the later one. */
     static final int FIRST_VERSION = 1;
 
+    /** Rules have it only during the commit of a draft, which an older driver would take for an abandoned change. */
+    private static final int OF_DRAFTS = 3;
+
     private RulesEncoding() {}
 
     /** The members of a map that is being written. Null is left out. */
@@ -126,6 +129,13 @@ final class RulesEncoding {
                     .put("renewed", rules.change().renewed());
             if (rules.change().reserved() != null) {
                 change.put(TableSchema.RESERVED, rules.change().reserved());
+            }
+            PendingChange.DraftMark draft = rules.change().draft();
+            if (draft != null) {
+                members.put("version", OF_DRAFTS);
+                change.put(TableSchema.JOURNAL, draft.journal())
+                        .put("number", draft.number())
+                        .put("applied", draft.isApplied());
             }
             members.put("change", AttributeValue.of(change.entries));
         }
@@ -234,7 +244,7 @@ final class RulesEncoding {
     }
 
     private static TableRules rules(StoredMap map) {
-        if (map.integer("version") < FIRST_VERSION || map.integer("version") > VERSION) {
+        if (map.integer("version") < FIRST_VERSION || map.integer("version") > OF_DRAFTS) {
             throw new IllegalArgumentException("they have version " + map.integer("version"));
         }
         StoredMap change = map.has("change") ? map.document("change") : null;
@@ -260,7 +270,13 @@ final class RulesEncoding {
                                 change.text("owner"),
                                 change.number("renewed"),
                                 steps(change),
-                                change.has(TableSchema.RESERVED) ? change.texts(TableSchema.RESERVED) : null));
+                                change.has(TableSchema.RESERVED) ? change.texts(TableSchema.RESERVED) : null,
+                                change.has(TableSchema.JOURNAL)
+                                        ? new PendingChange.DraftMark(
+                                                change.text(TableSchema.JOURNAL),
+                                                change.integer("number"),
+                                                change.flag("applied"))
+                                        : null));
     }
 
     private static TableConstraint constraint(StoredMap map) {
@@ -340,7 +356,11 @@ final class RulesEncoding {
                 : UnitRates.NONE;
     }
 
-    private static IndexDefinition index(StoredMap map) {
+    static AttributeValue document(IndexDefinition index) {
+        return AttributeValue.of(encode(index).entries);
+    }
+
+    static IndexDefinition index(StoredMap map) {
         KeySchema key = new KeySchema(attributes(map, "partitions"), attributes(map, "sorts"));
         return new IndexDefinition(
                 map.text("name"),

@@ -52,6 +52,8 @@ public final class Execution extends CallLimit {
     private volatile @Nullable StatementClock clock;
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
+    private boolean isInDraft;
+    private @Nullable NumberBlocks blocks;
     private Consumer<Progress> listener = progress -> {};
 
     /**
@@ -79,7 +81,33 @@ public final class Execution extends CallLimit {
 
     /** An execution for preparatory work. It stops when this one stops and adds to its cost, but has its own warnings. */
     public Execution child() {
-        Execution child = new Execution(options, maxRows, fetchSize, deadline, timeZone);
+        return child(options);
+    }
+
+    /** A child that writes its rows in parts, because a draft can take them back. */
+    public Execution inDraft() {
+        TransactionOptions own = options.transactions();
+        Execution child = child(options.withTransactions(new TransactionOptions(
+                false, TransactionOptions.AtomicStatements.FALSE, own.lockTimeout(), own.snapshotAge(), false)));
+        child.isInDraft = true;
+        child.listener = listener;
+        child.warned = warned;
+        child.blocks = blocks();
+        return child;
+    }
+
+    public boolean isInDraft() {
+        return isInDraft;
+    }
+
+    /** The numbers that the statement has taken from sequences in blocks. */
+    public NumberBlocks blocks() {
+        blocks = blocks == null ? new NumberBlocks() : blocks;
+        return blocks;
+    }
+
+    private Execution child(SessionOptions own) {
+        Execution child = new Execution(own, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
         child.drawn = drawn;
         child.clock = clock;

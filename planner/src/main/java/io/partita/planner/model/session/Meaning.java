@@ -67,6 +67,8 @@ public enum Meaning {
     CHECKED_MEMBER_NAMES(2, 2),
     /** A definition waits for all transactions that have written its table, and fails in their place after the lock time-out. */
     PATIENT_DEFINITIONS(2, 2),
+    /** Definitions and TRUNCATE belong to their transaction, and a large statement is not written in parts. */
+    WHOLE_MIGRATIONS(2, 2),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -1,5 +1,6 @@
 package io.partita.planner.model.session;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -114,6 +115,23 @@ public record SessionOptions(
         return !has(meaning) && meaning.holdsIn(dialect, edition + 1);
     }
 
+    /** Whether a transaction may go on in a draft. */
+    public boolean allowsDrafts(Capabilities store) {
+        return dialect.isSql() && store.hasGate() && !transactions.hasAmazonLimits();
+    }
+
+    /** Whether definitions belong to their transactions. */
+    public boolean draftsDefinitions(Capabilities store) {
+        return has(Meaning.WHOLE_MIGRATIONS) && allowsDrafts(store);
+    }
+
+    /** Whether a statement that is too large for one commit must not be written in parts. */
+    public boolean keepsStatementsWhole(Capabilities store) {
+        return transactions.atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS
+                || (transactions.atomicStatements() != TransactionOptions.AtomicStatements.FALSE
+                        && draftsDefinitions(store));
+    }
+
     public SessionOptions withDialect(Dialect value) {
         return with(copy -> copy.dialect = value);
     }
@@ -156,6 +174,10 @@ public record SessionOptions(
 
     public SessionOptions withHidesExpired(boolean value) {
         return with(copy -> copy.hidesExpired = value);
+    }
+
+    public SessionOptions withEdition(int value) {
+        return with(copy -> copy.edition = value);
     }
 
     public SessionOptions withUser(String value) {
@@ -201,7 +223,7 @@ public record SessionOptions(
                 copy.work,
                 pushesDown,
                 copy.isInUtc,
-                edition);
+                copy.edition);
     }
 
     /** A mutable copy of these options. */
@@ -220,5 +242,6 @@ public record SessionOptions(
         WorkLimits work = work();
         String user = user();
         boolean isInUtc = isInUtc();
+        int edition = edition();
     }
 }

@@ -146,6 +146,15 @@ class DataDirectoryTest {
         }
     }
 
+    /** Its process ended after the verdict of a draft, with a part of the rows written. */
+    @Test
+    void withAnInterruptedCommit() throws Exception {
+        Released.unpack("drafts.tgz", directory);
+        String url = "jdbc:partita:file:" + directory.resolve("drafts");
+        assertThat(ids(url, "lots")).containsExactlyInAnyOrder(1, 2, 3);
+        assertThat(ids(url, "bids WHERE cents = 100")).hasSize(600);
+    }
+
     private static void checkConverted(String url) throws SQLException {
         assertThat(ids(url, "orders WHERE city = 7 AND paid = 1 AND \"note\" IS MISSING"))
                 .containsExactlyInAnyOrder(7, 507, 1_007);

@@ -1,7 +1,6 @@
 package io.partita.faults.world;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
@@ -11,6 +10,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.faults.history.SchemaHistory;

@@ -78,13 +78,17 @@ final class MigratedDatabase extends Database<MigrationConnection> {
 
     @Override
     public boolean supportsDdlTransactions() {
-        return false;
+        try {
+            return getJdbcMetaData().supportsDataDefinitionAndDataManipulationTransactions();
+        } catch (SQLException failure) {
+            throw new FlywaySqlException("Unable to ask whether definitions can be rolled back", failure);
+        }
     }
 
-    /** A transaction would limit a migration to 100 items, and every definition would commit it anyway. */
+    /** Where every definition commits, a transaction would only limit the size of a migration. */
     @Override
     public boolean supportsMultiStatementTransactions() {
-        return false;
+        return supportsDdlTransactions();
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.flywaydb.core.internal.parser.Token;
 import org.flywaydb.core.internal.parser.TokenType;
 import org.flywaydb.core.internal.sqlscript.Delimiter;
 import org.flywaydb.core.internal.sqlscript.ParsedSqlStatement;
+import org.jspecify.annotations.Nullable;
 
 /** Splits a migration into statements. A semicolon in {@code $$…$$} or {@code E'…'} ends none, and COPY keeps its rows. */
 final class ScriptParser extends Parser {
@@ -28,8 +29,21 @@ final class ScriptParser extends Parser {
     private static final Pattern BLANKS_AND_LINE_COMMENTS = Pattern.compile("(?:\\s++|--[^\\n]*+)*+");
     private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
 
+    private static final Pattern BY_ITSELF =
+            Pattern.compile("CREATE( UNIQUE)? INDEX CONCURRENTLY|(DROP )?BACKUP|RESTORE");
+
+    private final boolean hasTransactions;
+
     ScriptParser(Configuration configuration, ParsingContext context) {
         super(configuration, context, LOOKAHEAD);
+        this.hasTransactions =
+                context.getDatabase() != null && context.getDatabase().supportsDdlTransactions();
+    }
+
+    /** Flyway refuses a script that mixes such statements with others, so they count only where it has transactions. */
+    @Override
+    protected @Nullable Boolean detectCanExecuteInTransaction(String words, List<Token> keywords) {
+        return (hasTransactions && BY_ITSELF.matcher(words).lookingAt()) ? Boolean.FALSE : null;
     }
 
     @Override

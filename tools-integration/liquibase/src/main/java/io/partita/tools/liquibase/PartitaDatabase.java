@@ -29,6 +29,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     private static final Set<Class<?>> ABSENT = Set.of(Schema.class, Catalog.class);
 
     private boolean isPostgresql;
+    private boolean undoesDefinitions;
 
     public PartitaDatabase() {
         setCurrentDateTimeFunction("CURRENT_TIMESTAMP");
@@ -39,7 +40,9 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     public void setConnection(DatabaseConnection connection) {
         try {
             isPostgresql = POSTGRESQL.equals(connection.getDatabaseProductName());
-        } catch (DatabaseException failure) {
+            undoesDefinitions = connection instanceof JdbcConnection jdbc
+                    && jdbc.getMetaData().supportsDataDefinitionAndDataManipulationTransactions();
+        } catch (DatabaseException | SQLException failure) {
             throw new UnexpectedLiquibaseException(failure);
         }
         super.setConnection(connection);
@@ -123,10 +126,10 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
         return type == Table.class;
     }
 
-    /** So Liquibase uses auto-commit, and a change set is not limited to the 100 items of a transaction. */
+    /** If not, Liquibase uses auto-commit, and a change set is not limited to the 100 items of a transaction. */
     @Override
     public boolean supportsDDLInTransaction() {
-        return false;
+        return undoesDefinitions;
     }
 
     /** The driver knows the reserved words. Its list of keywords has others, and lacks those of standard SQL. */

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -54,6 +55,9 @@ public enum SystemTable {
 
     public static final String FORMER = "partita_former_";
 
+    /** Begins the name of the table that holds the rows of a draft during its commit. */
+    public static final String JOURNAL = "partita_journal_";
+
     private static final Map<String, SystemTable> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(SystemTable::tableName, table -> table));
 
@@ -69,6 +73,11 @@ public enum SystemTable {
         this.inBackups = inBackups;
     }
 
+    /** The system table of a name, which has to be one. */
+    public static SystemTable named(String table) {
+        return Objects.requireNonNull(BY_NAME.get(table), table);
+    }
+
     public static boolean contains(String table) {
         return BY_NAME.containsKey(table);
     }
@@ -80,7 +89,10 @@ public enum SystemTable {
 
     /** Whether a table belongs to another one, so that SQL does not list it. */
     public static boolean isCompanion(String table) {
-        return table.startsWith(GUARDS) || table.startsWith(NEXT) || table.startsWith(FORMER);
+        return table.startsWith(GUARDS)
+                || table.startsWith(NEXT)
+                || table.startsWith(FORMER)
+                || table.startsWith(JOURNAL);
     }
 
     /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, and guards, which are rebuilt. */

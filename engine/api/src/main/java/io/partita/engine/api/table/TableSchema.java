@@ -43,6 +43,9 @@ public record TableSchema(
     /** The member of a change that admits writes. It lists the attributes that they may not store. */
     public static final String RESERVED = "admitsAllBut";
 
+    /** The member of a change that is a part of the commit of a draft. */
+    public static final String JOURNAL = "journal";
+
     /** A call of a sequence, as group 1, or else something in quotes, which may only look like a call. */
     private static final Pattern NEXT_VALUE =
             Pattern.compile("(?i)((?:\\bNEXTVAL|\"NEXTVAL\")\\s*\\(|\\bNEXT VALUE FOR\\b)|'[^']*'|\"[^\"]*\"|`[^`]*`");
@@ -121,6 +124,16 @@ public record TableSchema(
     /** Whether such a change has begun to replace values, so that the rows fit neither the old columns nor the new ones. */
     public boolean hidesRows() {
         return AttributeValue.of(true).equals(ofChange("hidesRows"));
+    }
+
+    /** Whether the table may have a part of a committed draft, whose rest is in another table. */
+    public boolean isHalfCommitted() {
+        return isInCommit() && AttributeValue.of(true).equals(ofChange("applied"));
+    }
+
+    /** Whether the commit of a draft has marked the table. */
+    public boolean isInCommit() {
+        return ofChange(JOURNAL) != null;
     }
 
     /** Whether such a change lets other clients write. */

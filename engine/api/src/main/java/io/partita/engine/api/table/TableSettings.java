@@ -4,7 +4,6 @@ import io.partita.engine.api.capacity.CapacitySettings;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
-import io.partita.engine.api.conversion.ConversionHistory;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +57,28 @@ public record TableSettings(
                 capacity,
                 policies,
                 Replication.NONE,
+                ConversionHistory.NONE);
+    }
+
+    /** Without conversions. */
+    public TableSettings(
+            @Nullable Throughput throughput,
+            Map<String, Throughput> indexThroughput,
+            boolean deletionProtected,
+            boolean infrequentAccess,
+            StreamSettings stream,
+            CapacitySettings capacity,
+            Map<String, ResourcePolicy> policies,
+            Replication replication) {
+        this(
+                throughput,
+                indexThroughput,
+                deletionProtected,
+                infrequentAccess,
+                stream,
+                capacity,
+                policies,
+                replication,
                 ConversionHistory.NONE);
     }
 

@@ -149,6 +149,7 @@ final class Examples {
                 new CatalogCommand.KeepHistory("table", 35, 1_700_000_000_000L),
                 new UpkeepCommand.TrimJournal(new Journal(7, 1_700_000_000_000L), 1_700_000_000_000_001L),
                 new UpkeepCommand.ForgetTombstones(List.of(KEY), 1_700_000_000_000_001L),
+                new UpkeepCommand.ConvertItems(3, 2, List.of(KEY), KEY),
                 new ItemCommand.MergeItem(
                         KEY, Item.of(Map.of("pk", AttributeValue.of("a"))), new Origin(1_700_000_000_000_001L, "eu")),
                 new ItemCommand.MergeItem(KEY, null, new Origin(1, "us")),

@@ -2,9 +2,10 @@ package io.partita.engine.partitions.archive;
 
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.SourceTable;
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.List;
 import java.util.Objects;
@@ -71,7 +72,8 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
                                 : new Version(
                                         latest.key(),
                                         latest.time(),
-                                        ItemEncoding.encode(conversions.apply(ItemEncoding.decode(latest.bytes()))));
+                                        ItemEncoding.encode(ItemGenerations.current(
+                                                conversions, ItemEncoding.decode(latest.bytes()))));
                     }
                 }
                 return null;

@@ -71,6 +71,10 @@ final class Restores implements JobWork {
                     request.target(),
                     request.group());
         }
+        if (schema.isHalfCommitted()) {
+            throw StoreException.validation("At that time, table " + request.source()
+                    + " had only a part of a transaction; restore an earlier or a later state");
+        }
         definition = definition.withSchema(schema);
         parts.put(Job.TIME, TimedNames.instant(replay.time()).toString());
         TableDefinition target =

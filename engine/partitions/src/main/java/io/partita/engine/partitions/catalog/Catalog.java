@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -120,7 +121,7 @@ public final class Catalog {
     /** Returns the stored item of a key as it is in the generation of its table. */
     public @Nullable Item converted(byte[] storageKey, @Nullable Item stored) {
         Table table = convertedTable(storageKey);
-        return table == null || stored == null ? stored : table.conversions().apply(stored);
+        return table == null || stored == null ? stored : ItemGenerations.current(table.conversions(), stored);
     }
 
     public TableStreams streams() {

@@ -1,6 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.conversion.ConversionHistory;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;

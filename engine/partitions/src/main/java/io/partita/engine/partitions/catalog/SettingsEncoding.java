@@ -2,10 +2,10 @@ package io.partita.engine.partitions.catalog;
 
 import io.partita.engine.api.billing.CapacityEncoding;
 import io.partita.engine.api.capacity.CapacitySettings;
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.BooleanValue;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamSettings;

@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.RowLayout;

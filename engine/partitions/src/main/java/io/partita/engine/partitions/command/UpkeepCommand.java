@@ -42,6 +42,9 @@ public sealed interface UpkeepCommand extends Command {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record ConvertItems(int partition, int generation, List<byte[]> storageKeys, byte[] next) implements UpkeepCommand {
         public ConvertItems {
+            if (partition < 0 || generation < 0) {
+                throw new IllegalArgumentException("partitions and generations are not negative");
+            }
             storageKeys = List.copyOf(storageKeys);
         }
 

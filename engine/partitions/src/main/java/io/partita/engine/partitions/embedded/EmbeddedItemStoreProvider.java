@@ -60,6 +60,16 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
         }
     }
 
+    @Override
+    public ItemStore openScratch() {
+        return EmbeddedStore.open(
+                OrderedStores.scratch(),
+                EmbeddedOptions.DEFAULT,
+                InstantSource.system(),
+                background("scratch"),
+                Runnable::run);
+    }
+
     private static EmbeddedOptions optionsOf(StoreLocation location, EmbeddedOptions options) {
         boolean throttles = location instanceof StoreLocation.Directory directory
                 ? directory.throttles()

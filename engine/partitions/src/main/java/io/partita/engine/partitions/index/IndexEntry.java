@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.index;
 
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
@@ -26,7 +27,7 @@ public record IndexEntry(byte[] storageKey, Item item) {
         if (item == null) {
             return null;
         }
-        byte[] storageKey = index.keyspace().keyOf(index.conversions().apply(item));
+        byte[] storageKey = index.keyspace().keyOf(ItemGenerations.current(index.conversions(), item));
         return storageKey == null ? null : new IndexEntry(storageKey, inGenerationOfItem(index, item));
     }
 
@@ -48,7 +49,7 @@ public record IndexEntry(byte[] storageKey, Item item) {
     /** Whether its key is within the limits of every kind of table. */
     public boolean hasUsualKey(Table table, Index index) {
         return KeyValidation.isWithinLimits(
-                index.definition().key(), table.key(), index.conversions().apply(item));
+                index.definition().key(), table.key(), ItemGenerations.current(index.conversions(), item));
     }
 
     /** What an index keeps of an item. */

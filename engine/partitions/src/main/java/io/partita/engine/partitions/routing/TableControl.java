@@ -3,13 +3,13 @@ package io.partita.engine.partitions.routing;
 import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
-import io.partita.engine.api.conversion.Conversion;
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.stream.StreamId;
+import io.partita.engine.api.table.Conversion;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
@@ -205,7 +205,10 @@ public final class TableControl {
         if (catalog.featureLevel() < FeatureLevel.CONVERSIONS) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED, "Conversions need feature level 5; upgrade all nodes of the cluster");
-        } else if (table.settings().replication().isGlobal() || !conversion.keepsPlacesIn(table) || all.areTooLarge()) {
+        } else if (table.settings().replication().isGlobal()
+                || !conversion.keepsPlacesIn(table)
+                || !conversion.isShort()
+                || table.settings().conversions().areTooLarge()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
                     "Table " + table.name()

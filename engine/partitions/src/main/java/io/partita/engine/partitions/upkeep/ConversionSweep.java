@@ -1,7 +1,8 @@
 package io.partita.engine.partitions.upkeep;
 
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ItemGenerations;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.Result;
@@ -75,7 +76,7 @@ public record ConversionSweep(ReplicaSets sets) {
                 }
                 byte[] value = items.value();
                 bytes += value.length;
-                if (conversions.concern(ItemEncoding.decode(value))) {
+                if (ItemGenerations.isOutdated(conversions, ItemEncoding.decode(value))) {
                     keys.add(items.key());
                 }
             }

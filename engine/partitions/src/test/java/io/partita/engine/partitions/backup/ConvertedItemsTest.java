@@ -3,7 +3,6 @@ package io.partita.engine.partitions.backup;
 import static io.partita.engine.partitions.backup.BackupBench.TABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
@@ -20,6 +19,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;

@@ -9,6 +9,7 @@ import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.keyspace.BucketRanges;
@@ -47,7 +48,9 @@ final class BucketReadsTest {
             }
             store.commit(batch);
             CountedReads reads = new CountedReads(
-                    new PartitionReader(store, () -> IndexedGuards.NONE), new AtomicInteger(), new AtomicInteger());
+                    new PartitionReader(store, () -> IndexedGuards.NONE, () -> Catalog.EMPTY),
+                    new AtomicInteger(),
+                    new AtomicInteger());
             PageRequest request = new PageRequest(
                     ITEMS,
                     BucketRanges.of(ITEMS, OrderedRange.ALL, null),

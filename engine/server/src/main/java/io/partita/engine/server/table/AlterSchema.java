@@ -3,7 +3,6 @@ package io.partita.engine.server.table;
 import static io.partita.engine.server.table.TableMembers.TABLE_NAME;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -11,6 +10,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;

@@ -40,6 +40,17 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
             Action.RESTORE_TABLE_FROM_BACKUP,
             Action.RESTORE_TABLE_TO_POINT_IN_TIME);
 
+    private static final List<Action> OWNING = List.of(
+            Action.GET_ITEM,
+            Action.SCAN,
+            Action.PUT_ITEM,
+            Action.UPDATE_ITEM,
+            Action.DELETE_ITEM,
+            Action.CREATE_TABLE,
+            Action.UPDATE_TABLE,
+            Action.DELETE_TABLE,
+            Action.TAG_RESOURCE);
+
     @Override
     public String name() {
         return "DescribeRights";
@@ -59,9 +70,17 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
                         user == null ? "" : user.principal().userName(),
                         Stream.concat(
                                         WRITES.stream().filter(isDenied).map(Action::operation),
-                                        deniedScans(table, permission))
+                                        Stream.concat(deniedScans(table, permission), deniedOwning(table, permission)))
                                 .collect(Collectors.toSet()))
                 .encode());
+    }
+
+    private Stream<String> deniedOwning(@Nullable String table, Permission permission) {
+        boolean owns = table == null
+                || OWNING.stream()
+                        .allMatch(action ->
+                                permission.grant(Access.of(action, resources.table(table))) == Grant.ALL_ITEMS);
+        return owns ? Stream.empty() : Stream.of(CallerRights.OWNING);
     }
 
     /** The right to scan a table includes its ordered indexes, unless a statement denies them. */

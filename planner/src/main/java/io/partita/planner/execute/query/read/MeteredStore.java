@@ -79,7 +79,7 @@ public final class MeteredStore {
 
     /** Whether nothing is left of a statement that fails. */
     public boolean undoesFailures() {
-        return store instanceof UndoingStore undoing && undoing.undoesFailures();
+        return execution.isInDraft() || (store instanceof UndoingStore undoing && undoing.undoesFailures());
     }
 
     /** An access that is alone in its plan reads only one item so, which is one state as it is. */

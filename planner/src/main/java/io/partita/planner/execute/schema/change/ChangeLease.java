@@ -1,9 +1,9 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -241,7 +241,7 @@ final class ChangeLease implements Fence, AutoCloseable {
 
     private TableSchema holding(TableSchema schema, long beat, Steps next) {
         return TableRules.of(schema)
-                .withChange(new PendingChange(owner, beat, next, reserved))
+                .withChange(new PendingChange(owner, beat, next, reserved, null))
                 .in(schema);
     }
 

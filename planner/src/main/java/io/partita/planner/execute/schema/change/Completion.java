@@ -1,10 +1,10 @@
 package io.partita.planner.execute.schema.change;
 
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.access.KeyValues;

@@ -1,9 +1,9 @@
 package io.partita.planner.execute.schema.change;
 
-import io.partita.engine.api.conversion.Conversion;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.catalog.SqlTable;

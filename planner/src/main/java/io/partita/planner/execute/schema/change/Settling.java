@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record Settling(ChangeContext context) {
 
     /** The time that a server gets for the requests which passed the fence of the former owner just before a takeover. */
-    private static final Duration LAST_REQUESTS = Duration.ofMillis(500);
+    static final Duration LAST_REQUESTS = Duration.ofMillis(500);
 
     Completion completion() {
         return new Completion(context, new RelatedTables(context, this));
@@ -64,6 +64,10 @@ record Settling(ChangeContext context) {
                         QueryErrorCode.INVALID_DEFINITION,
                         "the rows of table \"" + name + "\" were in \"" + SystemTable.NEXT + name
                                 + "\", which is gone; restore the table from a backup");
+            } else if (change != null && change.draft() != null && (isMoving || change.holdsUp(intent))) {
+                if (new DraftCompletion(context).tryEnd(held)) {
+                    continue;
+                }
             } else if (isMoving && change == null) {
                 // The move may have ended between the two looks.
                 if (context.describe(name) == null) {

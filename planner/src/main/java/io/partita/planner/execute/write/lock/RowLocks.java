@@ -94,12 +94,12 @@ public final class RowLocks {
     }
 
     /** Renews the leases of an owner from now on. */
-    void watch(Runnable renewal) {
+    public void watch(Runnable renewal) {
         owners.add(renewal);
         schedule();
     }
 
-    void forget(Runnable renewal) {
+    public void forget(Runnable renewal) {
         owners.remove(renewal);
     }
 

@@ -56,7 +56,7 @@ public final class AtomicStatement {
      * @param statement executes the plan on a store; may be called several times
      */
     public <T> T execute(WritePlan plan, @Nullable StatementRules rules, Function<ItemStore, T> statement) {
-        boolean mayDivide = setting() != AtomicStatements.ALWAYS && (rules == null || rules.areRowsIndependent());
+        boolean mayDivide = !isIndivisible() && (rules == null || rules.areRowsIndependent());
         return attempts(plan, rules, mayDivide ? Extent.DIVISIBLE : Extent.WHOLE, statement);
     }
 
@@ -150,6 +150,10 @@ public final class AtomicStatement {
         return store instanceof AtomicAttempt attempt ? attempt.transaction() : null;
     }
 
+    private boolean isIndivisible() {
+        return execution.options().keepsStatementsWhole(transactions.store().capabilities());
+    }
+
     private AtomicStatements setting() {
         return execution.options().transactions().atomicStatements();
     }
@@ -194,7 +198,9 @@ public final class AtomicStatement {
      */
     private String reasonForParts(@Nullable StatementRules rules, Extent extent, QueryException cause, boolean isLost) {
         boolean isPart = extent == Extent.PART;
-        if (isPart || setting() == AtomicStatements.ALWAYS) {
+        if (isPart
+                || setting() == AtomicStatements.ALWAYS
+                || (isIndivisible() && cause.code() == QueryErrorCode.TRANSACTION_TOO_LARGE)) {
             if (cause.code() != QueryErrorCode.TRANSACTION_TOO_LARGE) {
                 throw cause;
             }
@@ -206,7 +212,11 @@ public final class AtomicStatement {
                             "change or delete the children first",
                             cause)
                     : TransactionRefusals.indivisible(
-                            excess, "atomicStatements=always allows no parts", "write fewer rows at a time", cause);
+                            excess,
+                            (setting() == AtomicStatements.ALWAYS ? "atomicStatements=always" : "edition 2")
+                                    + " allows no parts",
+                            "write fewer rows at a time",
+                            cause);
         } else if (rules != null && isTooLarge(cause)) {
             return TransactionRefusals.excess(cause);
         }

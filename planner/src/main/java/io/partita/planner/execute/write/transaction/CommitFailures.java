@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Why a commit failed, in terms of its items and statements. */
-final class CommitFailures {
-    static final String AGAIN = "; nothing was committed. Run the whole transaction again, its reads included";
+public final class CommitFailures {
+    public static final String AGAIN = "; nothing was committed. Run the whole transaction again, its reads included";
 
     private final List<TrackedItem> items;
     private final List<KeySchema> schemas;
@@ -60,12 +60,12 @@ final class CommitFailures {
                         failure);
     }
 
-    static boolean isUnknown(StoreException failure) {
+    public static boolean isUnknown(StoreException failure) {
         return failure.code().outcome() == ErrorCode.Outcome.UNKNOWN
                 || failure.code() == ErrorCode.TRANSACTION_IN_PROGRESS;
     }
 
-    static QueryException unknown(StoreException failure) {
+    public static QueryException unknown(StoreException failure) {
         return QueryException.of(
                 QueryErrorCode.OUTCOME_UNKNOWN,
                 "the transaction may have been committed or not: " + failure.getMessage(),

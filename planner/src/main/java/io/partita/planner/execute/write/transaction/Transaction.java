@@ -6,8 +6,11 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.access.ReadState;
 import io.partita.planner.execute.write.lock.TransactionLocks;
@@ -32,6 +35,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
@@ -45,8 +49,8 @@ import org.pcollections.PStack;
  */
 public final class Transaction {
     private @Nullable Instant start;
-    private final ItemStore store;
-    private final UsedTables tables;
+    private volatile ItemStore store;
+    private volatile UsedTables tables;
     private final Supplier<TransactionLocks> owners;
     private final SeenLayouts layouts = new SeenLayouts();
     private final ReentrantLock statement = new ReentrantLock();
@@ -86,6 +90,11 @@ public final class Transaction {
     private volatile StatementOrigin latest = new StatementOrigin(0, "", false);
     private volatile boolean takesStatements;
     private volatile boolean ended;
+
+    /** Whether its store is a draft, which holds whole tables in the place of locks of writes and of a snapshot. */
+    private volatile boolean isInDraft;
+
+    private volatile @Nullable TransactionSnapshot beforeDraft;
 
     /**
      * A transaction without writes.
@@ -142,7 +151,10 @@ public final class Transaction {
         latest = origin;
         limit = options.limit(store.capabilities());
         checksRanges = !options.hasAmazonLimits();
-        if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
+        if (snapshot == null
+                && !isInDraft
+                && (isReadOnly || checksReads())
+                && options.hasSnapshots(store.capabilities())) {
             snapshot = new TransactionSnapshot(store, options.snapshotAge());
         }
         return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
@@ -296,7 +308,70 @@ public final class Transaction {
         }
     }
 
-    private void checkDeferred() {
+    /** Makes a statement fail as too large if the items would take more heap than this. */
+    public void limitHeap(long bytes) {
+        maxHeapBytes = bytes;
+    }
+
+    public int size() {
+        return items.size();
+    }
+
+    /** Returns a transaction with the same items, and without its locks and checks of ranges. */
+    public Transaction copy() {
+        Transaction copy = new Transaction(store, store::describeTable, owners, Isolation.READ_COMMITTED);
+        copy.tables = tables;
+        copy.items = items;
+        return copy;
+    }
+
+    /** Whether its commit would change an item. */
+    public boolean hasWrites() {
+        return isInDraft || !items.all().stream().allMatch(TrackedItem::isUnchanged);
+    }
+
+    /** Lets it go on in a draft, and returns whether that has to hold what it reads. */
+    public boolean moveTo(Transactions ofDraft) {
+        boolean isSerializable = checksReads();
+        store = ofDraft.store();
+        tables = tables.in(ofDraft.catalog());
+        isInDraft = true;
+        lockingOptions = null;
+        beforeDraft = snapshot;
+        snapshot = null;
+        isolation = Isolation.READ_COMMITTED;
+        return isSerializable;
+    }
+
+    /** Commits its items into its draft, and goes on without them. */
+    public void flush(Consumer<Commit> send) {
+        ItemId changed = changedItem;
+        if (changed != null) {
+            throw changedBeforeSnapshot(changed);
+        } else if (items.size() > 0) {
+            send.accept(new Commit(withSpareChecks().all(), tables, null, null, null, store.capabilities()));
+        }
+        synchronized (this) {
+            items = TrackedItems.NONE;
+            blindWrites = ConsPStack.empty();
+            spareChecks = ConsPStack.empty();
+        }
+        forgetIdleTables();
+    }
+
+    /** Returns the request that decides its draft: these writes, with the checks of its locks and of the ranges that it read before. */
+    public TransactWriteRequest decision(List<WriteRequest> writes, RequestToken token) {
+        locks().checkBeforeCommit();
+        TransactionSnapshot earlier = beforeDraft;
+        return new TransactWriteRequest(
+                Stream.concat(writes.stream(), locks().items().endInCommit().stream())
+                        .toList(),
+                token,
+                earlier == null ? null : earlier.reads());
+    }
+
+    /** Runs the checks that have waited for the commit. */
+    public void checkDeferred() {
         try {
             if (!deferred.waiting().isEmpty()) {
                 setConstraints(Set.of(), false);
@@ -355,7 +430,7 @@ public final class Transaction {
     }
 
     private void releaseSnapshot() {
-        TransactionSnapshot own = snapshot;
+        TransactionSnapshot own = isInDraft ? beforeDraft : snapshot;
         if (own != null) {
             own.release();
         }
@@ -375,7 +450,7 @@ public final class Transaction {
     public boolean hasWork() {
         TransactionSnapshot own = snapshot;
         TransactionLocks owner = locks;
-        return items.size() > 0 || (owner != null && owner.areInUse()) || (own != null && own.hasPages());
+        return isInDraft || items.size() > 0 || (owner != null && owner.areInUse()) || (own != null && own.hasPages());
     }
 
     /** The items as the running statement has left them so far, for its constraints. */
@@ -400,7 +475,7 @@ public final class Transaction {
 
     /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */
     public void beginWrite(Execution execution) {
-        if (execution.options().transactions().locksWrites()) {
+        if (execution.options().transactions().locksWrites() && !isInDraft) {
             lockingOptions = execution.options();
             writer = execution;
         }
@@ -408,7 +483,9 @@ public final class Transaction {
 
     /** Makes definitions of a table wait for the transaction, as its first locked row would. */
     public void announce(String table, Execution execution) {
-        locks().lockForWrites(List.of(new Lock(table, null, LockMode.ROW_EXCLUSIVE)), execution);
+        if (!isInDraft) {
+            locks().lockForWrites(List.of(new Lock(table, null, LockMode.ROW_EXCLUSIVE)), execution);
+        }
     }
 
     boolean locksWrites() {

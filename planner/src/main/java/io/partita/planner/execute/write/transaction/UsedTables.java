@@ -87,4 +87,11 @@ final class UsedTables {
     void retain(Set<String> tables) {
         uses.keySet().retainAll(tables);
     }
+
+    /** The same uses, with another catalog for those to come. */
+    UsedTables in(Function<String, TableDescription> other) {
+        UsedTables moved = new UsedTables(other);
+        moved.uses.putAll(uses);
+        return moved;
+    }
 }

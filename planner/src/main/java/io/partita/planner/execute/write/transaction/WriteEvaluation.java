@@ -51,7 +51,7 @@ public final class WriteEvaluation {
                 || request instanceof WriteRequest.UpdateItem;
     }
 
-    boolean isConditionTrue(@Nullable Item before) {
+    public boolean isConditionTrue(@Nullable Item before) {
         Condition condition = request.options().condition();
         return condition == null || condition.test(before == null ? Item.EMPTY : before);
     }
@@ -61,8 +61,7 @@ public final class WriteEvaluation {
      *
      * @throws StoreException VALIDATION if the write does not fit the item
      */
-    @Nullable
-    Item after(@Nullable Item before) {
+    public @Nullable Item after(@Nullable Item before) {
         if (request instanceof WriteRequest.Put put) {
             return put.item();
         } else if (request instanceof WriteRequest.UpdateItem update) {

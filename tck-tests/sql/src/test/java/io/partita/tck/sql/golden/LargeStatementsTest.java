@@ -53,11 +53,11 @@ class LargeStatementsTest extends TwoConnections {
     }
 
     @Test
-    void alwaysRefusesRowsBeyondTheMemory() throws SQLException {
+    void alwaysKeepsRowsBeyondTheMemoryAtomic() throws SQLException {
         try (Connection small = with("maxIntermediateBytes=2000000&atomicStatements=always")) {
             assertThatThrownBy(() -> run(small, insertEndingInADuplicate(1_500)))
-                    .hasFieldOrPropertyWithValue("SQLState", "54P04")
-                    .hasMessageContaining("maxIntermediateBytes");
+                    .hasFieldOrPropertyWithValue("SQLState", "23505")
+                    .hasMessageNotContaining("were written");
         }
         assertThat(number(one, "SELECT COUNT(*) FROM big")).isZero();
     }

@@ -11,7 +11,10 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.LocalSession;
+import io.partita.session.LocalTransaction;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.StringJoiner;
@@ -57,6 +60,23 @@ final class Client implements AutoCloseable {
                     + (failure.getCause() instanceof StoreException cause && failure.code() == QueryErrorCode.STORE
                             ? ofStore(cause.code())
                             : failure.code().sqlState());
+        }
+    }
+
+    /** Runs statements as one transaction of edition 2, and returns {@link #DONE} or an SQLSTATE after an exclamation mark. */
+    String migrate(List<String> statements) {
+        SessionOptions options = SessionOptions.DEFAULT.withEdition(2);
+        LocalTransaction transaction = new LocalSession(engine).begin(Isolation.READ_COMMITTED);
+        try {
+            statements.forEach(sql ->
+                    transaction.execute(transaction.engine().prepare(sql, options), List.of(), Execution.of(options)));
+            transaction.commitWithoutToken(options);
+            return DONE;
+        } catch (QueryException failure) {
+            lastMessage = failure.getMessage();
+            return "!" + failure.code().sqlState();
+        } finally {
+            transaction.discard();
         }
     }
 

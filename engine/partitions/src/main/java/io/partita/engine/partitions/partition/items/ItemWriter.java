@@ -1,12 +1,13 @@
 package io.partita.engine.partitions.partition.items;
 
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Expiry;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
@@ -165,7 +166,8 @@ public final class ItemWriter {
         }
         IndexedValue value = guards.valueOf(storageKey);
         Item stored = value == null ? stored(storageKey) : guards.read(value, storageKey);
-        Item before = stored == null ? null : place.table().conversions().apply(stored);
+        Item before =
+                stored == null ? null : ItemGenerations.current(place.table().conversions(), stored);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
             throw StoreException.conflict();
@@ -254,7 +256,8 @@ public final class ItemWriter {
         }
         Item item = stored(storageKey);
         if (item != null
-                && Expiry.at(attribute, now).test(place.table().conversions().apply(item))) {
+                && Expiry.at(attribute, now)
+                        .test(ItemGenerations.current(place.table().conversions(), item))) {
             stage(place, storageKey, new ChangeRecord(sequence, item, null, null, time), true);
         }
     }
@@ -272,11 +275,11 @@ public final class ItemWriter {
         }
         ConversionHistory conversions = place.table().conversions();
         Item item = stored(storageKey);
-        if (item != null && conversions.concern(item)) {
+        if (item != null && ItemGenerations.isOutdated(conversions, item)) {
             stage(
                     place,
                     storageKey,
-                    new ChangeRecord(sequence, item, conversions.apply(item), null, time),
+                    new ChangeRecord(sequence, item, ItemGenerations.current(conversions, item), null, time),
                     Cause.CONVERSION,
                     null);
         }

@@ -1,9 +1,10 @@
 package io.partita.engine.partitions.partition.pages;
 
-import io.partita.engine.api.conversion.ConversionHistory;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -84,11 +85,13 @@ public final class PartitionReader {
         ConversionHistory conversions = table.conversions();
         Index index = table.index(request.keyspace().id());
         if (index == null) {
-            return conversions::apply;
+            return item -> ItemGenerations.current(conversions, item);
         } else if (!index.keyspace().attributes().equals(request.keyspace().attributes())) {
             throw StoreException.schemaChanged(table.name());
         }
-        return entry -> conversions.concern(entry) ? IndexEntry.project(index, conversions.apply(entry)) : entry;
+        return entry -> ItemGenerations.isOutdated(conversions, entry)
+                ? IndexEntry.project(index, ItemGenerations.current(conversions, entry))
+                : entry;
     }
 
     private OrderedStore.Entries entries(KeyRange range, boolean descending) {

@@ -1,7 +1,8 @@
 package io.partita.engine.partitions.partition.shards;
 
-import io.partita.engine.api.conversion.ConversionHistory;
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.StreamSettings;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.partitions.catalog.PartitionPlace;
@@ -29,9 +30,9 @@ public final class ShardWriter {
         ConversionHistory conversions = place.table().conversions();
         if (place.table().definition().settings().stream().isOn()
                 && change.before() != null
-                && conversions.concern(change.before())) {
+                && ItemGenerations.isOutdated(conversions, change.before())) {
             // A stream shows the conversion of an item before its next write.
-            Item converted = conversions.apply(change.before());
+            Item converted = ItemGenerations.current(conversions, change.before());
             stage(place, new ChangeRecord(change.sequence(), change.before(), converted, null, change.time()), false);
             stage(
                     place,

@@ -1,11 +1,8 @@
-package io.partita.engine.api.conversion;
+package io.partita.engine.api.table;
 
 import io.partita.engine.api.document.StoredMap;
-import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
-import io.partita.engine.api.table.IndexDefinition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -50,23 +47,6 @@ public record ConversionHistory(List<Dated> all) {
                 all.stream().takeWhile(each -> !each.time().isAfter(time)).toList());
     }
 
-    /** Whether a stored item is of an earlier generation. */
-    public boolean concern(Item stored) {
-        return !all.isEmpty() && ItemEncoding.generation(stored) < generation();
-    }
-
-    /** Returns a stored item as it is in this generation, with its commit time. */
-    public Item apply(Item stored) {
-        if (!concern(stored)) {
-            return stored;
-        }
-        Item item = stored;
-        for (Dated step : after(ItemEncoding.generation(stored))) {
-            item = step.conversion().apply(item);
-        }
-        return ItemEncoding.decode(ItemEncoding.encode(item, ItemEncoding.commitTime(stored), generation()));
-    }
-
     /** Returns an index of an earlier generation as it is in this one. */
     public IndexDefinition apply(IndexDefinition index, int generation) {
         IndexDefinition converted = index;
@@ -85,7 +65,8 @@ public record ConversionHistory(List<Dated> all) {
         return name;
     }
 
-    private List<Dated> after(int generation) {
+    /** Those that follow a generation. */
+    public List<Dated> after(int generation) {
         return all.subList(generation, generation());
     }
 

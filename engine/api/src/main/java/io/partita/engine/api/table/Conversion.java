@@ -1,21 +1,22 @@
-package io.partita.engine.api.conversion;
+package io.partita.engine.api.table;
 
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
-import io.partita.engine.api.table.IndexDefinition;
-import io.partita.engine.api.table.IndexProjection;
-import io.partita.engine.api.table.KeySchema;
-import io.partita.engine.api.table.TableDefinition;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What one change of a table does to each item. The three parts apply in this order.
@@ -26,6 +27,8 @@ import java.util.stream.Collectors;
 public record Conversion(Map<String, String> renamed, Set<String> removed, Map<String, AttributeValue> filled) {
 
     public static final Conversion NONE = new Conversion(Map.of(), Set.of(), Map.of());
+
+    private static final int MOST_BYTES = 16 << 10;
 
     /** Replicas have to produce equal bytes, so the parts are sorted. */
     public Conversion {
@@ -48,7 +51,7 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
     }
 
     /** An item that has no room for the new values stays without them. */
-    Item apply(Item item) {
+    public Item apply(Item item) {
         Map<String, AttributeValue> converted = new LinkedHashMap<>();
         item.attributes().forEach((name, value) -> {
             if (!isDisplaced(name) && !removed.contains(nameOf(name))) {
@@ -88,6 +91,35 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
                 .filter(former -> nameOf(former).equals(name))
                 .findFirst()
                 .orElse(name);
+    }
+
+    /** Whether the catalog has room for it, as far as that depends on this conversion alone. */
+    public boolean isShort() {
+        return ItemSize.of(encode()) <= MOST_BYTES;
+    }
+
+    /** Returns one conversion with the effect of this one and then another. */
+    public Conversion andThen(Conversion next) {
+        Map<String, String> moved = new HashMap<>();
+        Set<String> emptied = new HashSet<>();
+        Map<String, AttributeValue> values = new HashMap<>(next.filled);
+        Stream.of(this, next)
+                .flatMap(each ->
+                        Stream.of(each.renamed.keySet(), each.renamed.values(), each.removed, each.filled.keySet()))
+                .flatMap(Collection::stream)
+                .forEach(name -> {
+                    Optional<String> between = next.sourceOf(name);
+                    between.map(filled::get).ifPresent(value -> values.put(name, value));
+                    between.flatMap(this::sourceOf)
+                            .ifPresentOrElse(source -> moved.put(source, name), () -> emptied.add(name));
+                });
+        moved.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));
+        return new Conversion(moved, emptied, values);
+    }
+
+    /** The attribute whose value a name has afterwards. */
+    private Optional<String> sourceOf(String name) {
+        return Optional.of(formerName(name)).filter(former -> nameOf(former).equals(name) && !removed.contains(name));
     }
 
     /** Whether all items and entries of a table keep their places, and each entry has what its conversion needs. */

@@ -1,0 +1,223 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.CallerRights;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.table.Conversion;
+import io.partita.engine.api.table.SchemaAttempts;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.write.lock.TransactionLocks;
+import io.partita.planner.execute.write.transaction.Transactions;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.PendingChange.Steps;
+import io.partita.planner.model.constraint.TableIntent;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leases by which a draft keeps all other writers from its tables. Each is an ordinary change that has done nothing, so any
+ * client can end it if the draft's process dies. One thread takes them, and any thread may renew or end them.
+ */
+public final class TableHolds implements AutoCloseable {
+
+    private final SqlCatalog catalog;
+    private final InstantSource clock;
+    private final Workers workers;
+    private final Transactions transactions;
+    private final @Nullable Supplier<TransactionLocks> locks;
+    private final Map<String, ChangeLease> leases = new HashMap<>();
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Runnable renewal = this::renew;
+    private boolean isClosed;
+
+    /**
+     * Holds nothing yet.
+     *
+     * @param locks of the draft's own transaction, with which it waits for others so that a deadlock shows. Null for a rehearsal, which
+     *     never commits and so holds up nobody
+     */
+    public TableHolds(
+            SqlCatalog catalog,
+            InstantSource clock,
+            Workers workers,
+            Transactions transactions,
+            @Nullable Supplier<TransactionLocks> locks) {
+        this.catalog = catalog;
+        this.clock = clock;
+        this.workers = workers;
+        this.transactions = transactions;
+        this.locks = locks;
+    }
+
+    ChangeContext context(Execution execution) {
+        ReadContext reads = new ReadContext(transactions.store(), workers, Arguments.NONE, execution);
+        return new ChangeContext(catalog, clock, reads, new OpenWriters(transactions::newLocks, reads));
+    }
+
+    /**
+     * Refuses a table on which the user lacks a right. The store could say so only after the commit.
+     *
+     * @throws StoreException ACCESS_DENIED
+     */
+    public void requireOwner(String table) {
+        if (locks != null
+                && !GuardOwners.isGuardTable(table)
+                && catalog.rights(table).denied().contains(CallerRights.OWNING)) {
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "a transaction with definitions or very many rows needs the permissions to read, write, create, alter and drop all of \""
+                            + table + "\"; grant them, or run the statement by itself and on fewer rows");
+        }
+    }
+
+    /** Waits until the commit of another draft has left a table. */
+    public void awaitCommit(String table, Execution execution) {
+        new Settling(context(execution)).idle(GuardOwners.original(table), TableIntent.DEFINE);
+    }
+
+    /** Takes a table, unless it has done so. Returns the table as it was just before. */
+    public TableDescription take(String name, Execution execution) {
+        if (locks == null) {
+            return transactions.store().describeTable(name);
+        }
+        requireOwner(name);
+        Settling settling = new Settling(context(execution));
+        locks.get()
+                .lockTable(
+                        new Lock(name, null, LockMode.SHARE_ROW_EXCLUSIVE), new Contention(workers.pause(), execution));
+        return SchemaAttempts.repeat(() -> {
+            SqlTable table = settling.idle(name, TableIntent.DEFINE);
+            if (table == null) {
+                throw QueryException.unknownTable(name);
+            } else if (table.definition().settings().replication().isGlobal()) {
+                throw new QueryException(
+                        QueryErrorCode.NOT_SUPPORTED,
+                        "a transaction cannot hold the global table \"" + name
+                                + "\" against its other regions; run the statement by itself and on fewer rows");
+            }
+            return locked(() -> hold(table));
+        });
+    }
+
+    private TableDescription hold(SqlTable table) {
+        if (isClosed) {
+            throw lost(table.name());
+        }
+        ChangeLease lease = new ChangeLease(context(Execution.of(SessionOptions.DEFAULT)), table, true);
+        try {
+            lease.hold(Steps.undoing(
+                    List.of(), false, List.of(), table.definition().schema()));
+            IndexWork.requireSame(table, lease.table());
+        } catch (StoreException | QueryException failure) {
+            lease.close();
+            throw failure;
+        }
+        leases.put(table.name(), lease);
+        transactions.locks().watch(renewal);
+        return table.description();
+    }
+
+    /** Whether the store is going to take a conversion of a held table. */
+    public boolean canConvert(String name) {
+        return locks == null
+                || with(
+                        name,
+                        lease -> lease.convert(
+                                Conversion.NONE,
+                                lease.steps(),
+                                lease.table().definition().schema(),
+                                false));
+    }
+
+    /** Ends the lease of a table with a record that follows from the table as it was taken. */
+    SqlTable handOver(String name, Function<SqlTable, TableSchema> record) {
+        return with(name, lease -> {
+            lease.end(record.apply(lease.table()), false);
+            leases.remove(name).close();
+            return lease.table();
+        });
+    }
+
+    private <T> T with(String name, Function<ChangeLease, T> action) {
+        return locked(() -> {
+            if (isClosed) {
+                throw lost(name);
+            }
+            try {
+                return action.apply(leases.get(name));
+            } catch (StoreException failure) {
+                throw leases.get(name).isLost() ? lost(name) : failure;
+            }
+        });
+    }
+
+    private static QueryException lost(String table) {
+        return new QueryException(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "the transaction has lost its hold on \"" + table
+                        + "\"; nothing was committed. Run the whole transaction again");
+    }
+
+    private void renew() {
+        forEachQuietly(ChangeLease::keep);
+    }
+
+    private void forEachQuietly(Consumer<ChangeLease> action) {
+        locked(() -> {
+            for (ChangeLease lease : leases.values()) {
+                try {
+                    action.accept(lease);
+                } catch (StoreException | QueryException lostOrUnreachable) {
+                    // The lease expires, and a commit finds that out.
+                }
+            }
+            return leases;
+        });
+    }
+
+    /** A write of a lease that is cut off would leave its table held until the lease expires. */
+    private <T> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            return CallLimit.none().apply(action::get);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void close() {
+        locked(() -> {
+            isClosed = true;
+            transactions.locks().forget(renewal);
+            forEachQuietly(lease -> {
+                try (lease) {
+                    lease.end(lease.steps().schema(), false);
+                }
+            });
+            leases.clear();
+            return leases;
+        });
+    }
+}

@@ -1,0 +1,162 @@
+package io.partita.planner.execute.schema.draft;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.execute.schema.change.DraftedTable;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.model.constraint.ShapeEncoding;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+
+/**
+ * The catalog of a draft at one moment. Immutable.
+ *
+ * @param tables those that it has created or held, by their present names
+ * @param taken the former names of all that it has held. Such a name no longer leads to the table that the other clients see
+ * @param items the views, types and sequences that it has written
+ */
+record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Edit> items) {
+
+    static final DraftState EMPTY = new DraftState(HashTreePMap.empty(), HashTreePSet.empty(), HashTreePMap.empty());
+
+    /**
+     * A table of the draft.
+     *
+     * @param size that of its origin
+     * @param expiry of a new table
+     */
+    record Slot(
+            DraftedTable table,
+            Instant created,
+            long schemaVersion,
+            TableDescription.Size size,
+            TimeToLive expiry,
+            DraftRows rows) {
+
+        Slot with(DraftedTable next, DraftRows nextRows) {
+            boolean isSame = next.name().equals(table.name())
+                    && next.definition().schema().equals(table.definition().schema());
+            return new Slot(
+                    next,
+                    created,
+                    isSame ? schemaVersion : versionOf(next.definition(), created),
+                    next.isEmptied() ? TableDescription.Size.ZERO : size,
+                    expiry,
+                    nextRows);
+        }
+
+        static long versionOf(TableDefinition table, Instant created) {
+            return SchemaEncoding.version(table.name(), "draft " + created, table.schema());
+        }
+
+        /** The size is an estimate, because the draft's own rows may replace those of the origin. */
+        TableDescription description() {
+            TableDescription.Size own = rows.ownSize();
+            TableDescription.Size larger = own.items() > size.items() ? own : size;
+            return new TableDescription(
+                    table.definition(),
+                    TableDescription.Status.ACTIVE,
+                    0,
+                    created,
+                    larger,
+                    table.definition().indexes().stream()
+                            .collect(Collectors.toMap(
+                                    IndexDefinition::name,
+                                    index -> new TableDescription.IndexDescription(
+                                            TableDescription.Status.ACTIVE, larger))),
+                    new TableDescription.SchemaStatus(schemaVersion, true, null));
+        }
+    }
+
+    /** An item as all clients see it, and as the draft has it. */
+    record Edit(@Nullable Item before, @Nullable Item after) {}
+
+    DraftState with(Slot slot) {
+        String origin = slot.table().origin();
+        return new DraftState(
+                tables.plus(slot.table().name(), slot), origin == null ? taken : taken.plus(origin), items);
+    }
+
+    DraftState without(String table) {
+        return new DraftState(tables.minus(table), taken, items);
+    }
+
+    DraftState with(ItemId id, @Nullable Item before, @Nullable Item after) {
+        return new DraftState(
+                tables,
+                taken,
+                items.plus(id, new Edit(items.containsKey(id) ? items.get(id).before() : before, after)));
+    }
+
+    /**
+     * The table of a name, or null if the name means what it means to all clients.
+     *
+     * @throws StoreException RESOURCE_NOT_FOUND if the draft has dropped or renamed it
+     */
+    @Nullable
+    Slot find(String name) {
+        Slot slot = tables.get(name);
+        if (slot == null && taken.contains(name)) {
+            throw new StoreException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "Requested resource not found: Table: " + name + " not found");
+        }
+        return slot;
+    }
+
+    /** Returns as much as another process needs to bind statements. */
+    AttributeValue outline() {
+        return AttributeValue.of(Map.of(
+                "tables",
+                        AttributeValue.of(tables.values().stream()
+                                .map(slot -> ShapeEncoding.encode(slot.table().definition()))
+                                .toList()),
+                "taken",
+                        AttributeValue.of(taken.stream()
+                                .<AttributeValue>map(AttributeValue::of)
+                                .toList()),
+                "items",
+                        AttributeValue.of(items.entrySet().stream()
+                                .<AttributeValue>map(each -> AttributeValue.of(Map.of(
+                                        "table", AttributeValue.of(each.getKey().table()),
+                                        "name", each.getKey().key().partition(),
+                                        "item",
+                                                AttributeValue.of(Objects.requireNonNullElse(
+                                                                each.getValue().after(), Item.EMPTY)
+                                                        .attributes()))))
+                                .toList())));
+    }
+
+    /** Reads an outline. Its tables have no rows. */
+    static DraftState of(StoredMap outline, Function<TableDefinition, Slot> empty) {
+        DraftState state =
+                new DraftState(HashTreePMap.empty(), HashTreePSet.from(outline.texts("taken")), HashTreePMap.empty());
+        for (StoredMap table : outline.documents("tables")) {
+            state = state.with(empty.apply(ShapeEncoding.decode(table)));
+        }
+        for (StoredMap edit : outline.documents("items")) {
+            Map<String, AttributeValue> item = edit.document("item").entries();
+            state = state.with(
+                    new ItemId(edit.text("table"), PrimaryKey.of(edit.value("name"))),
+                    null,
+                    item.isEmpty() ? null : Item.of(item));
+        }
+        return state;
+    }
+}

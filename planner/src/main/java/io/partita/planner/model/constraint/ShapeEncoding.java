@@ -1,0 +1,36 @@
+package io.partita.planner.model.constraint;
+
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.SchemaEncoding;
+import io.partita.engine.api.table.TableDefinition;
+import java.util.Map;
+
+/** The name, the keys and the schema of a table as a document, and back. */
+public final class ShapeEncoding {
+
+    private ShapeEncoding() {}
+
+    public static AttributeValue encode(TableDefinition table) {
+        IndexDefinition primary =
+                new IndexDefinition(table.name(), IndexDefinition.Scope.GLOBAL, table.key(), IndexProjection.ALL);
+        return AttributeValue.of(Map.of(
+                "primary", RulesEncoding.document(primary),
+                "indexes",
+                        AttributeValue.of(table.indexes().stream()
+                                .map(RulesEncoding::document)
+                                .toList()),
+                "schema", SchemaEncoding.encode(table.schema())));
+    }
+
+    public static TableDefinition decode(StoredMap document) {
+        IndexDefinition primary = RulesEncoding.index(document.document("primary"));
+        return TableDefinition.of(primary.name(), primary.key())
+                .withIndexes(document.documents("indexes").stream()
+                        .map(RulesEncoding::index)
+                        .toList())
+                .withSchema(SchemaEncoding.decode(document.value("schema")));
+    }
+}

@@ -1,0 +1,170 @@
+package io.partita.tck.sql.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.jdbc.PartitaConnection;
+import io.partita.tck.sql.estimates.Client;
+import java.io.StringWriter;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Definitions and large writes within transactions of edition 2, beside another client. */
+@Timeout(120)
+class DraftsTest {
+    private Client migrator;
+    private Client other;
+    private String url;
+
+    /** Ends with the sign before a further property. */
+    String database() {
+        return "jdbc:partita:mem:drafts-" + UUID.randomUUID() + "?";
+    }
+
+    @BeforeEach
+    void open() throws SQLException {
+        url = database() + "edition=2&scanPolicy=allow";
+        migrator = new Client(url + "&maxIntermediateBytes=1000000").script("""
+    CREATE TABLE bids (id SERIAL PRIMARY KEY, price INT, note TEXT UNIQUE)
+    CREATE TABLE docs (pk STRING PARTITION KEY, sk NUMBER SORT KEY)
+    CREATE VIEW dear AS SELECT id, price FROM bids WHERE price > 10
+    INSERT INTO bids (price, note) VALUES (5, 'a'), (20, 'b')
+    INSERT INTO docs VALUE {'pk': 'a', 'sk': 1, 'free': 7}""");
+        other = new Client(url + "&lockTimeout=0");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        migrator.close();
+        other.close();
+    }
+
+    private String dump() throws SQLException {
+        StringWriter script = new StringWriter();
+        other.statement()
+                .getConnection()
+                .unwrap(PartitaConnection.class)
+                .dump(script, true, (stage, done, total) -> {});
+        return script.toString().replaceAll("(?im)^(--|.*(setval|restart)).*", "");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    ALTER TABLE bids RENAME COLUMN price TO cents; ALTER TABLE bids RENAME TO offers | SELECT price FROM dear | 20
+    ALTER TABLE bids RENAME COLUMN id TO nr; INSERT INTO bids (price) VALUES (1) | SELECT COUNT(nr) FROM bids | 3
+    ALTER TABLE bids DROP PRIMARY KEY, ADD PRIMARY KEY (price, id); UPDATE bids SET note = 'c' WHERE price = 5 | SELECT id FROM bids WHERE note = 'c' | 1
+    ALTER TABLE bids ADD COLUMN twice INT GENERATED ALWAYS AS (price * 2) STORED | SELECT SUM(twice) FROM bids | 50
+    ALTER TABLE bids ADD COLUMN tag UUID DEFAULT gen_random_uuid() | SELECT COUNT(DISTINCT tag) FROM bids | 2
+    ALTER TABLE bids SET (ordered = false) | SELECT price FROM bids WHERE note = 'b' | 20
+    CREATE UNIQUE INDEX by_case ON bids (UPPER(note)) WHERE price > 0 | SELECT id FROM bids WHERE UPPER(note) = 'B' AND price > 0 | 2
+    CREATE TABLE copied AS SELECT * FROM bids; DROP TABLE bids CASCADE; ALTER TABLE copied RENAME TO bids | SELECT SUM(price) FROM bids | 25
+    ALTER TABLE bids RENAME TO swap; ALTER TABLE docs RENAME TO bids; ALTER TABLE swap RENAME TO docs | SELECT SUM(price) FROM docs | 25
+    TRUNCATE bids RESTART IDENTITY; INSERT INTO bids (note) VALUES ('b') | SELECT id FROM bids | 1
+    CREATE TABLE heap (n INT); INSERT INTO heap VALUES (1), (2); ALTER TABLE heap ADD PRIMARY KEY (n) | SELECT n FROM heap WHERE n = 2 | 2
+    CREATE TYPE mood AS ENUM ('sad'); ALTER TABLE bids ADD m mood DEFAULT 'sad'; ALTER TYPE mood RENAME VALUE 'sad' TO 'blue' | SELECT m FROM bids WHERE id = 1 | blue
+    CREATE SEQUENCE lots START 7; UPDATE bids SET price = NEXTVAL('lots') | SELECT SUM(price) FROM bids | 15
+    CREATE INDEX by_free ON docs (free NUMBER PARTITION KEY); INSERT INTO docs VALUE {'pk': 'b', 'sk': 1, 'free': 7} | SELECT COUNT(*) FROM docs.by_free WHERE free = 7 | 2
+    CREATE TABLE fed (id INT PRIMARY KEY, due BIGINT) WITH (ttl = 'due', stream = 'NEW_IMAGE'); INSERT INTO fed (id) VALUES (4) | SELECT id FROM fed | 4
+    CREATE TABLE kids (id INT PRIMARY KEY, bid INT REFERENCES bids DEFERRABLE INITIALLY DEFERRED); INSERT INTO kids VALUES (1, 9); INSERT INTO bids (id) VALUES (9) | SELECT bid FROM kids | 9
+    CREATE TABLE kids (id INT PRIMARY KEY); MERGE INTO kids k USING bids b ON k.id = b.id WHEN NOT MATCHED THEN INSERT VALUES (b.id); ANALYZE kids | SELECT SUM(id) FROM kids | 3
+    CREATE TABLE kids (id INT PRIMARY KEY); WITH gone AS (DELETE FROM bids RETURNING id) INSERT INTO kids SELECT id FROM gone | SELECT SUM(id) FROM kids | 3
+    INSERT INTO bids SELECT n, 1, CONCAT('n', n) FROM generate_series(3, 2000) g (n); UPDATE bids SET price = price + 1 | SELECT SUM(price) FROM bids | 4023
+    """)
+    void aTransactionAloneSeesItsChangesUntilItCommits(String script, String query, String result) throws SQLException {
+        String before = dump();
+        for (String end : List.of("ROLLBACK", "COMMIT")) {
+            assertThat(dump()).isEqualTo(before);
+            migrator.script("BEGIN\n" + script.replace("; ", "\n"));
+            assertThat(migrator.run(query)).containsExactly(result);
+            assertThat(other.run("SELECT price FROM bids ORDER BY id")).containsExactly("5", "20");
+            migrator.run(end);
+        }
+        assertThat(other.run(query)).containsExactly(result);
+        assertThat(migrator.run(query)).containsExactly(result);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    BACKUP TABLE bids | a backup
+    ALTER TABLE bids SET (pitr = true) | pitr
+    ALTER TABLE bids SET (stream = 'NEW_IMAGE') | stream
+    CREATE INDEX CONCURRENTLY by_price ON bids (price) | CONCURRENTLY
+    """)
+    void whatCannotBeUndoneIsRefusedByName(String sql, String name) throws SQLException {
+        migrator.run("BEGIN");
+        assertThatThrownBy(() -> migrator.run(sql)).hasMessageContainingAll(name, "outside of a transaction");
+    }
+
+    @Test
+    void otherWritersWaitUntilTheConnectionCloses() throws SQLException {
+        migrator.script("BEGIN\nALTER TABLE bids ADD paid BOOLEAN");
+        assertThatThrownBy(() -> other.run("DELETE FROM bids WHERE id = 1"))
+                .hasFieldOrPropertyWithValue("SQLState", "55P03");
+        other.run("DELETE FROM docs");
+        migrator.close();
+        try (Client patient = new Client(url)) {
+            assertThat(patient.run("DELETE FROM bids WHERE id = 1 RETURNING note"))
+                    .containsExactly("a");
+        }
+    }
+
+    @Test
+    void aLargeStatementHappensWholeOrNotAtAll() throws SQLException {
+        String insert = "INSERT INTO bids SELECT n, 1, CONCAT('n', MOD(n, %d)) FROM generate_series(3, 3000) g (n)";
+        assertThatThrownBy(() -> migrator.run(insert.formatted(2_990)))
+                .hasFieldOrPropertyWithValue("SQLState", "23505");
+        assertThat(other.run("SELECT COUNT(*) FROM bids")).containsExactly("2");
+        assertThat(migrator.statement().executeUpdate(insert.formatted(9_999))).isEqualTo(2_998);
+        assertThatThrownBy(() -> migrator.run("UPDATE bids SET price = 9 / (id - 2999)"))
+                .hasFieldOrPropertyWithValue("SQLState", "22012");
+        assertThat(other.run("SELECT SUM(price) FROM bids")).containsExactly("3023");
+        assertThat(migrator.run("DELETE FROM bids WHERE id > 1 RETURNING id")).hasSize(2_999);
+        assertThat(other.run("INSERT INTO bids VALUES (7, 1, 'n9') RETURNING id"))
+                .containsExactly("7");
+    }
+
+    @Test
+    void aLargeStatementStopsAtACancelAndAtTheLimitOfSpace() throws SQLException {
+        String insert =
+                "INSERT INTO bids (id, note) SELECT n, CONCAT(n, REPEAT('x', 200)) FROM generate_series(3, 900000) g (n)";
+        try (Client narrow = new Client(url + "&maxIntermediateBytes=1000000&maxSpillBytes=1000000")) {
+            assertThatThrownBy(() -> narrow.run(insert)).hasMessageContaining("maxSpillBytes");
+        }
+        migrator.statement().setQueryTimeout(1);
+        assertThatThrownBy(() -> migrator.run(insert)).isInstanceOf(SQLTimeoutException.class);
+        try (Client patient = new Client(url)) {
+            assertThat(patient.statement().executeUpdate("DELETE FROM bids")).isEqualTo(2);
+        }
+    }
+
+    @Test
+    void preparedStatementsAndMetadataFollowTheTransaction() throws SQLException {
+        Connection connection = migrator.statement().getConnection();
+        assertThat(connection.getMetaData().dataDefinitionCausesTransactionCommit())
+                .isFalse();
+        migrator.script("BEGIN\nCREATE TABLE fresh (id SERIAL PRIMARY KEY, n INT)");
+        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO fresh (n) VALUES (?)");
+                ResultSet columns = connection.getMetaData().getColumns(null, null, "fresh", "n")) {
+            assertThat(columns.next()).isTrue();
+            for (int n = 0; n < 3_000; n++) {
+                insert.setInt(1, n);
+                insert.addBatch();
+            }
+            assertThat(insert.executeBatch()).hasSize(3_000).containsOnly(1);
+            migrator.run("COMMIT");
+            insert.executeUpdate();
+        }
+        assertThat(other.run("SELECT COUNT(*) FROM fresh")).containsExactly("3001");
+    }
+}

@@ -1,0 +1,167 @@
+package io.partita.tck.sql.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.jdbc.PartitaConnection;
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ServingProcess;
+import io.partita.tck.sql.estimates.Client;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import liquibase.Scope;
+import liquibase.command.CommandScope;
+import liquibase.resource.DirectoryResourceAccessor;
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A migration of a real tool that fails leaves the dump as it was. Two processes then apply the corrected one once. */
+@Tag("extended")
+@Timeout(600)
+class MigrationToolsTest {
+    private static final String FIRST = """
+    CREATE TABLE bids (id INT PRIMARY KEY, price INT, note TEXT);
+    CREATE TABLE junk (id INT PRIMARY KEY);
+    INSERT INTO bids VALUES (1, 5, 'a'), (2, 20, 'b');
+    """;
+    private static final String SECOND = """
+    CREATE TABLE notes (id SERIAL PRIMARY KEY, bid INT REFERENCES bids, body TEXT UNIQUE);
+    INSERT INTO notes (bid, body) SELECT id, note FROM bids ORDER BY id;
+    UPDATE bids SET price = price * 100;
+    ALTER TABLE bids RENAME COLUMN price TO cents;
+    ALTER TABLE bids DROP COLUMN note;
+    ALTER TABLE bids RENAME TO offers;
+    DROP TABLE junk;
+    ALTER TABLE offers ADD CONSTRAINT modest CHECK (cents < LIMIT);
+    """;
+
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @CsvSource({"flyway, true", "flyway, false", "liquibase, true", "liquibase, false"})
+    void ofJava(String tool, boolean usesPgjdbc) throws Exception {
+        check(tool, usesPgjdbc);
+    }
+
+    @Test
+    @Tag("clients")
+    void alembic() throws Exception {
+        check("alembic", true);
+    }
+
+    private void check(String tool, boolean usesPort) throws Exception {
+        int port = FreePorts.one();
+        try (ServingProcess server = new ServingProcess(
+                        FreePorts.one(),
+                        folder.resolve("server.log"),
+                        List.of("server", "--memory", "--no-auth", "--edition=2", "--pg-port=" + port))
+                .start("-XX:TieredStopAtLevel=1")
+                .awaitReady()) {
+            String own = server.url() + "?dialect=postgresql&edition=2";
+            String url = usesPort ? "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=ann" : own;
+            Files.writeString(folder.resolve("V1__first.sql"), FIRST);
+            Files.writeString(folder.resolve("log.yaml"), "databaseChangeLog: [{include: {file: V1__first.sql}}]");
+            migrate(tool, url);
+            String before = dump(own);
+
+            Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999"));
+            Files.writeString(
+                    folder.resolve("log.yaml"),
+                    "databaseChangeLog: [{include: {file: V1__first.sql}}, {include: {file: V2__second.sql}}]");
+            assertThatThrownBy(() -> migrate(tool, url)).hasMessageContaining("modest");
+            assertThat(dump(own)).contains("junk").isEqualTo(before);
+
+            Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999999"));
+            FutureTask<Path> rival = new FutureTask<>(() -> migrate(tool, url));
+            new Thread(rival).start();
+            migrate(tool, url);
+            rival.get();
+            try (Client client = new Client(own)) {
+                assertThat(client.run(
+                                "SELECT n.id || body || cents FROM offers o JOIN notes n ON bid = o.id ORDER BY 1"))
+                        .containsExactly("1a500", "2b2000");
+            }
+        }
+    }
+
+    /** Runs a tool in a process of its own, and returns its output. */
+    private Path migrate(String tool, String url) throws Exception {
+        Path output = Files.createTempFile(folder, tool, ".out");
+        List<String> command = tool.equals("alembic")
+                ? List.of(
+                        "/usr/bin/python3",
+                        "src/test/resources/pgclients/with_alembic.py",
+                        url.substring("jdbc:".length()),
+                        folder.toString())
+                : List.of(
+                        ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Migrator.class.getName(),
+                        tool,
+                        url,
+                        folder.toString());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment()
+                .putAll(Map.of(
+                        "LIQUIBASE_ANALYTICS_ENABLED",
+                        "false",
+                        "REDGATE_DISABLE_TELEMETRY",
+                        "true",
+                        "LIQUIBASE_CHANGELOG_LOCK_POLL_RATE",
+                        "1"));
+        Process process = builder.start();
+        try {
+            assertThat(process.waitFor()).as(Files.readString(output)).isZero();
+            return output;
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+
+    private static String dump(String url) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url)) {
+            StringWriter script = new StringWriter();
+            connection.unwrap(PartitaConnection.class).dump(script, true, (stage, done, total) -> {});
+            return script.toString().replaceAll("(?m)^--.*", "");
+        }
+    }
+
+    /** Its arguments are the tool, the URL and the folder of the scripts. */
+    static final class Migrator {
+        private Migrator() {}
+
+        public static void main(String[] arguments) throws Exception {
+            if (arguments[0].equals("flyway")) {
+                Flyway.configure()
+                        .dataSource(arguments[1], null, null)
+                        .locations("filesystem:" + arguments[2])
+                        .load()
+                        .migrate();
+            } else {
+                Scope.child(
+                        Scope.Attr.resourceAccessor,
+                        new DirectoryResourceAccessor(Path.of(arguments[2])),
+                        () -> new CommandScope("update")
+                                .addArgumentValue("url", arguments[1])
+                                .addArgumentValue("changelogFile", "log.yaml")
+                                .execute());
+            }
+        }
+    }
+}
