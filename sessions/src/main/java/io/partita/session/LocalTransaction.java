@@ -76,6 +76,10 @@ public final class LocalTransaction implements SessionTransaction {
         return new Outcome.Done();
     }
 
+    public boolean isDraft() {
+        return draft != null;
+    }
+
     public boolean hasWrites() {
         return transaction.hasWrites();
     }

@@ -27,9 +27,7 @@ record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken 
             committed.tables().forEach(table -> session.wrote(table, 0));
         } catch (SessionLost lost) {
             if (held != Reply.Held.NOTHING) {
-                switch (held == Reply.Held.WORK && lost.mayHaveRun()
-                        ? resolve(session.engine())
-                        : Resolution.NOT_COMMITTED) {
+                switch (held.isWork() && lost.mayHaveRun() ? resolve(session.engine()) : Resolution.NOT_COMMITTED) {
                     case COMMITTED -> {}
                     case NOT_COMMITTED -> throw lost.ofTransaction();
                     case UNKNOWN -> throw lost.ofWrite();

@@ -40,7 +40,7 @@ final class RemoteTransaction implements SessionTransaction {
     private volatile @Nullable SessionChannel channel;
     private volatile boolean isLocal;
 
-    /** Null until the transaction has a definition in a session. */
+    /** Null until the transaction has become a draft in a session. */
     private volatile @Nullable QueryEngine imitation;
 
     private volatile boolean hasBegun;
@@ -61,15 +61,16 @@ final class RemoteTransaction implements SessionTransaction {
             return session.execute(query, parameters, execution);
         }
         RemoteExecution remote = run(session.request(query, List.of(parameters), false, execution, mode), execution);
-        Outcome outcome = remote == null ? local.execute(query, parameters, execution) : remote.outcome();
-        followIf(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
-        return outcome;
+        followDraft(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
+        return remote == null ? local.execute(query, parameters, execution) : remote.outcome();
     }
 
     /** The statement has happened, so its time-out must not keep this process from learning of it. */
-    private void followIf(boolean hasOtherDefinitions) {
-        RemoteSession.Answered answered =
-                hasOtherDefinitions ? ask(new SessionRequest.Outline(), CallLimit.none()) : null;
+    private void followDraft(boolean hasOtherDefinitions) {
+        SessionChannel bound = channel;
+        boolean isOutdated =
+                bound != null && bound.held() == Reply.Held.DRAFT && (hasOtherDefinitions || imitation == null);
+        RemoteSession.Answered answered = isOutdated ? ask(new SessionRequest.Outline(), CallLimit.none()) : null;
         if (answered != null
                 && answered.reply().orThrow() instanceof Payload.Outline outline
                 && outline.catalog() != null) {
@@ -87,7 +88,7 @@ final class RemoteTransaction implements SessionTransaction {
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         return BatchParts.execute(parameters, part -> {
             RemoteExecution remote = run(session.request(query, part, true, execution, mode), execution);
-            followIf(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
+            followDraft(StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES);
             return remote == null ? local.executeEach(query, part, execution) : remote.batch();
         });
     }
@@ -152,7 +153,7 @@ final class RemoteTransaction implements SessionTransaction {
     @Override
     public boolean hasWork() {
         SessionChannel bound = channel;
-        return bound == null ? local.hasWork() : bound.held() == Reply.Held.WORK;
+        return bound == null ? local.hasWork() : bound.held().isWork();
     }
 
     @Override
@@ -175,7 +176,7 @@ final class RemoteTransaction implements SessionTransaction {
     @Override
     public void restore(int position) {
         perform(new SessionRequest.Restore(position), () -> local.restore(position));
-        followIf(imitation != null);
+        followDraft(true);
     }
 
     @Override

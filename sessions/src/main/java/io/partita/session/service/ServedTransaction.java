@@ -128,7 +128,7 @@ final class ServedTransaction {
         if (transaction == null) {
             return Reply.Held.NOTHING;
         } else if (transaction.hasWork()) {
-            return Reply.Held.WORK;
+            return transaction.isDraft() ? Reply.Held.DRAFT : Reply.Held.WORK;
         }
         return transaction.savepoints() > 0 || transaction.readsEarlierState() ? Reply.Held.STATE : Reply.Held.NOTHING;
     }

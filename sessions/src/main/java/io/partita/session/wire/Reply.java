@@ -61,6 +61,12 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
         /** Only savepoints or a snapshot. */
         STATE,
         /** Writes, locks, or reads that its commit checks. */
-        WORK
+        WORK,
+        /** Work in a draft, which may hold tables. */
+        DRAFT;
+
+        public boolean isWork() {
+            return this == WORK || this == DRAFT;
+        }
     }
 }

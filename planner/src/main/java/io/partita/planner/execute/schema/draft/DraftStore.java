@@ -141,12 +141,10 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     /** Takes over the outline of another draft. The guards of each table count as its own. */
     public void imitate(StoredMap outline) {
-        tables.set(
-                DraftState.of(outline, table -> {
-                    TableRules.GuardTable guards = TableRules.of(table.schema()).guards();
-                    return tables.empty(table, Instant.ofEpochMilli(guards == null ? 0 : guards.owner()));
-                }),
-                true);
+        tables.imitate(DraftState.of(outline, table -> {
+            TableRules.GuardTable guards = TableRules.of(table.schema()).guards();
+            return tables.empty(table, Instant.ofEpochMilli(guards == null ? 0 : guards.owner()));
+        }));
     }
 
     /** The writes of its views, types and sequences, each on the condition that no other client has changed the item. */

@@ -11,11 +11,13 @@ import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
 import io.partita.planner.execute.schema.change.DraftedTable;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftState.Slot;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -45,6 +47,7 @@ final class DraftTables {
     private volatile DraftState state = DraftState.EMPTY;
     private volatile Execution execution = Execution.of(SessionOptions.DEFAULT);
     private long lastCreated;
+    private volatile boolean isImitation;
 
     DraftTables(ItemStore base, TableHolds holds, InstantSource clock) {
         this.base = base;
@@ -60,6 +63,12 @@ final class DraftTables {
     void set(DraftState next, boolean concernsPlans) {
         state = next;
         version.addAndGet(concernsPlans ? 1 : 0);
+    }
+
+    /** From now on statements are only bound. They wait for no lease, because it may be that of the imitated draft. */
+    void imitate(DraftState outline) {
+        isImitation = true;
+        set(outline, true);
     }
 
     long version() {
@@ -92,8 +101,13 @@ final class DraftTables {
             return describe(name);
         }
         TableDescription.SchemaStatus status = table.schemaStatus();
+        TableSchema schema = table.definition().schema();
         return new TableDescription(
-                table.definition(),
+                isImitation && schema.isChanging()
+                        ? table.definition()
+                                .withSchema(
+                                        TableRules.of(schema).withChange(null).in(schema))
+                        : table.definition(),
                 table.status(),
                 table.version(),
                 table.created(),

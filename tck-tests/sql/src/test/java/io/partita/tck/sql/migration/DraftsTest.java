@@ -79,7 +79,7 @@ class DraftsTest {
     CREATE TABLE kids (id INT PRIMARY KEY, bid INT REFERENCES bids DEFERRABLE INITIALLY DEFERRED); INSERT INTO kids VALUES (1, 9); INSERT INTO bids (id) VALUES (9) | SELECT bid FROM kids | 9
     CREATE TABLE kids (id INT PRIMARY KEY); MERGE INTO kids k USING bids b ON k.id = b.id WHEN NOT MATCHED THEN INSERT VALUES (b.id); ANALYZE kids | SELECT SUM(id) FROM kids | 3
     CREATE TABLE kids (id INT PRIMARY KEY); WITH gone AS (DELETE FROM bids RETURNING id) INSERT INTO kids SELECT id FROM gone | SELECT SUM(id) FROM kids | 3
-    INSERT INTO bids SELECT n, 1, CONCAT('n', n) FROM generate_series(3, 2000) g (n); UPDATE bids SET price = price + 1 | SELECT SUM(price) FROM bids | 4023
+    INSERT INTO bids SELECT n, 1, CONCAT('n', n) FROM generate_series(3, 2000) g (n); UPDATE bids SET price = price + 1; ALTER TABLE bids ADD z INT | SELECT SUM(price) FROM bids | 4023
     """)
     void aTransactionAloneSeesItsChangesUntilItCommits(String script, String query, String result) throws SQLException {
         String before = dump();

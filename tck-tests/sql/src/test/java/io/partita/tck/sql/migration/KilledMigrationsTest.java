@@ -35,7 +35,7 @@ class KilledMigrationsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void leaveTheOldStateUntilTheVerdict(int count) throws Exception {
-        List<String> nodes = Stream.generate(() -> "127.0.0.1:" + FreePorts.one())
+        List<String> nodes = Stream.generate(() -> "127.0.0.1:" + FreePorts.consecutive(2))
                 .limit(count)
                 .toList();
         for (int i = 0; i < count; i++) {

@@ -73,14 +73,14 @@ class MigrationToolsTest {
             String own = server.url() + "?dialect=postgresql&edition=2";
             String url = usesPort ? "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=ann" : own;
             Files.writeString(folder.resolve("V1__first.sql"), FIRST);
-            Files.writeString(folder.resolve("log.yaml"), "databaseChangeLog: [{include: {file: V1__first.sql}}]");
+            Files.writeString(folder.resolve("log.yaml"), "databaseChangeLog: [" + changeSet("V1__first") + "]");
             migrate(tool, url);
             String before = dump(own);
 
             Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999"));
             Files.writeString(
                     folder.resolve("log.yaml"),
-                    "databaseChangeLog: [{include: {file: V1__first.sql}}, {include: {file: V2__second.sql}}]");
+                    "databaseChangeLog: [" + changeSet("V1__first") + ", " + changeSet("V2__second") + "]");
             assertThatThrownBy(() -> migrate(tool, url)).hasMessageContaining("modest");
             assertThat(dump(own)).contains("junk").isEqualTo(before);
 
@@ -95,6 +95,10 @@ class MigrationToolsTest {
                         .containsExactly("1a500", "2b2000");
             }
         }
+    }
+
+    private static String changeSet(String name) {
+        return "{changeSet: {id: " + name + ", author: ann, changes: [{sqlFile: {path: " + name + ".sql}}]}}";
     }
 
     /** Runs a tool in a process of its own, and returns its output. */
