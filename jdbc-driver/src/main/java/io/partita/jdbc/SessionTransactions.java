@@ -248,6 +248,10 @@ final class SessionTransactions {
                 implicit.noteWork();
             }
         }
+        Current beside = current;
+        if (beside != null) {
+            beside.transaction().admit(execution);
+        }
         T result = definition.get();
         if (commits && !hasWork && open.isExplicit()) {
             commitFor(open, execution);
@@ -258,20 +262,33 @@ final class SessionTransactions {
         return result;
     }
 
-    /** A block that goes on keeps its modes and the names of its savepoints. */
+    /** A block that goes on keeps its modes, its explicit locks and the names of its savepoints. */
     private void commitFor(Current ending, Execution execution) throws SQLException {
         lock.lock();
         try {
-            boolean goesOn = !autoCommit && options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS);
-            commit(!goesOn);
+            if (!autoCommit && options.has(Meaning.LOCAL_SETTINGS_OF_BLOCKS)) {
+                commitWithinBlock(ending, execution);
+            } else {
+                commit(true);
+            }
             execution.warn(new Warning(
                     Warning.COMMITTED_FIRST, "the transaction was committed before this statement changed tables"));
-            if (goesOn) {
-                begin(false, ending.isReadOnly(), ending.level()).savepoints().inherit(ending.savepoints());
-            }
         } finally {
             lock.unlock();
         }
+    }
+
+    private void commitWithinBlock(Current ending, Execution execution) throws SQLException {
+        ending.transaction().spareLocks(execution);
+        try {
+            commit(false);
+        } catch (SQLException failure) {
+            ending.transaction().discard();
+            throw failure;
+        }
+        begin(ending.transaction().successor(ending.level()), false, ending.isReadOnly(), ending.level())
+                .savepoints()
+                .inherit(ending.savepoints());
     }
 
     void warnOfRollback(Execution execution) {
@@ -330,7 +347,10 @@ final class SessionTransactions {
 
     private Current begin(boolean isExplicit, boolean isReadOnly, Isolation level) {
         discard();
-        SessionTransaction transaction = session.begin(level);
+        return begin(session.begin(level), isExplicit, isReadOnly, level);
+    }
+
+    private Current begin(SessionTransaction transaction, boolean isExplicit, boolean isReadOnly, Isolation level) {
         Current begun = new Current(
                 transaction, new SavepointStack(transaction, settings, implicit), level, isExplicit, isReadOnly);
         current = begun;

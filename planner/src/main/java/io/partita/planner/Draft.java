@@ -14,10 +14,12 @@ import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.transaction.CommitFailures;
+import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.plan.StagedParts;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
@@ -51,8 +53,8 @@ public final class Draft implements AutoCloseable {
         this.transaction = transaction;
         this.holds = holds;
         this.store = new DraftStore(shared.transactions().store(), holds, shared.clock());
-        this.engine = shared.over(store);
-        if (transaction.moveTo(engine.transactions())) {
+        this.engine = shared.over(store, transaction);
+        if (transaction.moveTo(engine.transactions(), this::relieve)) {
             store.holdReads();
         }
     }
@@ -69,13 +71,19 @@ public final class Draft implements AutoCloseable {
         return draft.engine;
     }
 
-    /** Whether the user may take the tables of a write into a draft. */
-    public static boolean isPermitted(QueryEngine shared, Plan plan) {
-        return Stream.concat(Stream.of(SystemTable.JOURNAL), written(plan))
-                .noneMatch(table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
+    /** Whether a draft can write a statement in parts, and the user may take its tables into one. */
+    public static boolean canWrite(QueryEngine shared, Plan plan) {
+        return (plan instanceof Plan.Writing || (plan instanceof Plan.Staged staged && StagedParts.areApart(staged)))
+                && Stream.concat(Stream.of(SystemTable.JOURNAL), written(plan))
+                        .noneMatch(
+                                table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
     }
 
     private static Stream<String> written(Plan plan) {
+        if (plan instanceof Plan.Staged staged) {
+            return staged.parts().stream().flatMap(Draft::written);
+        }
+
         return plan instanceof Plan.Writing writing
                 ? Stream.of(writing.write().table().name())
                 : Stream.empty();
@@ -115,6 +123,11 @@ public final class Draft implements AutoCloseable {
         });
     }
 
+    /** Checks write stamps, which must not fill the buffer. */
+    private void relieve() {
+        transaction.flush(commit -> engine.send(commit, SessionOptions.DEFAULT));
+    }
+
     /** Empties the buffer. */
     public void flush(Execution execution) {
         undoing(execution, false, () -> {
@@ -129,11 +142,17 @@ public final class Draft implements AutoCloseable {
         flush(execution);
         query.enter(transaction, execution);
         Execution inner = execution.inDraft();
+        Savepoint before = transaction.save();
+        transaction.beginParts(query.source().text(), execution.options());
         try {
-            return undoing(
-                    inner,
-                    query.lastPlan() instanceof Plan.Writing,
-                    () -> query.in(engine).execute(parameters, inner));
+            return undoing(inner, written(query.lastPlan()).findAny().isPresent(), () -> {
+                Outcome outcome = query.in(engine).execute(parameters, inner);
+                transaction.checkParts();
+                return outcome;
+            });
+        } catch (QueryException failure) {
+            transaction.restore(before);
+            throw failure;
         } finally {
             inner.warnings().forEach(execution::warn);
         }

@@ -76,13 +76,13 @@ public final class QueryEngine implements AutoCloseable {
     }
 
     private QueryEngine(ItemStore store, @Nullable ItemStore cached, InstantSource clock, WorkerThreads threads) {
-        this(store, cached, clock, System::nanoTime, threads.workers(), threads::schedule, threads::stop);
+        this(store, cached, clock, System::nanoTime, threads.workers(), threads::schedule, threads::stop, null);
         threads.workers().executor().execute(WarmUp::once);
     }
 
     /** The query layer over a store, with a clock and workers that are the caller's. It renews no leases of locks. */
     public QueryEngine(ItemStore store, InstantSource clock, Workers workers) {
-        this(store, null, clock, () -> clock.millis() * 1_000_000, workers, (delay, task) -> {}, () -> {});
+        this(store, null, clock, () -> clock.millis() * 1_000_000, workers, (delay, task) -> {}, () -> {}, null);
     }
 
     private QueryEngine(
@@ -92,7 +92,8 @@ public final class QueryEngine implements AutoCloseable {
             LongSupplier nanoTime,
             Workers workers,
             BiConsumer<Duration, Runnable> timer,
-            Runnable stopWorkers) {
+            Runnable stopWorkers,
+            @Nullable Transaction ofDraft) {
         this.store = impatient;
         ItemStore store = new PatientStore(impatient, workers.pause());
         this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock, nanoTime));
@@ -102,7 +103,8 @@ public final class QueryEngine implements AutoCloseable {
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock, timer),
                 () -> UUID.randomUUID().toString(),
-                workers.pause());
+                workers.pause(),
+                ofDraft);
         this.executor = new PlanExecutor(
                 transactions,
                 catalog,
@@ -198,9 +200,10 @@ public final class QueryEngine implements AutoCloseable {
         return new TableHolds(catalog, clock, workers, transactions, locks);
     }
 
-    /** A query layer with the same workers over another store. It needs no closing. */
-    QueryEngine over(ItemStore other) {
-        return new QueryEngine(other, null, clock, catalog.leases()::nanoTime, workers, (delay, task) -> {}, () -> {});
+    /** A query layer with the same workers over the store of a draft. It needs no closing. */
+    QueryEngine over(ItemStore other, Transaction ofDraft) {
+        return new QueryEngine(
+                other, null, clock, catalog.leases()::nanoTime, workers, (delay, task) -> {}, () -> {}, ofDraft);
     }
 
     StatementCompiler compiler() {

@@ -5,6 +5,7 @@ import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
@@ -16,13 +17,11 @@ import org.jspecify.annotations.Nullable;
 public record LocalSession(QueryEngine engine) implements SqlSession {
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        if (query.lastPlan() instanceof Plan.Writing) {
-            execution.blocks().clear();
-        }
+        execution.forgetBlocks();
         try {
             return query.execute(parameters, execution);
         } catch (QueryException failure) {
-            if (!execution.options().keepsStatementsWhole(engine.catalog().capabilities())
+            if (!isWhole(query.lastPlan(), execution)
                     || !LocalTransaction.callsForDraft(engine, query, failure, execution)) {
                 throw failure;
             }
@@ -35,6 +34,14 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
         } finally {
             own.discard();
         }
+    }
+
+    /** Whether a statement is never written in parts, so that it has written nothing if it proves too large. */
+    private boolean isWhole(Plan plan, Execution execution) {
+        return execution.options().keepsStatementsWhole(engine.catalog().capabilities())
+                || (plan instanceof Plan.Writing writing && WriteExecutor.writesOneItem(writing.write()))
+                || (plan instanceof Plan.Staged staged
+                        && staged.stages().stream().anyMatch(stage -> stage.plan() instanceof Plan.Writing));
     }
 
     @Override

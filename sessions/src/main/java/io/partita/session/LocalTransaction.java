@@ -9,6 +9,7 @@ import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.schema.draft.DraftStore;
+import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.execute.write.transaction.Commit;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -20,6 +21,7 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,9 @@ public final class LocalTransaction implements SessionTransaction {
     private volatile @Nullable Draft draft;
     private volatile long savedBytes;
 
+    /** The transaction that has taken over its locks, until it begins. */
+    private volatile @Nullable Transaction heir;
+
     private record Saved(Savepoint items, DraftStore.Mark draft) {}
 
     LocalTransaction(QueryEngine engine, Transaction transaction) {
@@ -49,7 +54,7 @@ public final class LocalTransaction implements SessionTransaction {
                     ? draft().execute(query, parameters, execution)
                     : rehearse(query, parameters, execution);
         }
-        execution.blocks().clear();
+        execution.forgetBlocks();
         while (true) {
             try {
                 return admitted(query, execution).execute(parameters, execution, transaction);
@@ -93,9 +98,8 @@ public final class LocalTransaction implements SessionTransaction {
 
     static boolean callsForDraft(QueryEngine engine, PreparedQuery query, QueryException failure, Execution execution) {
         return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
-                && query.lastPlan() instanceof Plan.Writing
                 && execution.options().allowsDrafts(engine.catalog().capabilities())
-                && Draft.isPermitted(engine, query.lastPlan());
+                && Draft.canWrite(engine, query.lastPlan());
     }
 
     private Draft draft() {
@@ -142,7 +146,7 @@ public final class LocalTransaction implements SessionTransaction {
         if (!(query.lastPlan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write()))) {
             return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
         }
-        execution.blocks().clear();
+        execution.forgetBlocks();
         while (true) {
             PreparedQuery own = admitted(query, execution);
             Savepoint before = transaction.save();
@@ -220,6 +224,39 @@ public final class LocalTransaction implements SessionTransaction {
         }
     }
 
+    @Override
+    public void spareLocks(Execution execution) {
+        TransactionLocks locks = transaction.locksIfAny();
+        if (locks != null && locks.hasExplicit()) {
+            // Both may still take locks.
+            transaction.checkDeferred();
+            if (draft != null) {
+                draft.flush(execution);
+            }
+            Transaction next = engine.begin(Isolation.READ_COMMITTED);
+            transaction.passLocksTo(next);
+            heir = next;
+        }
+    }
+
+    @Override
+    public LocalTransaction successor(Isolation isolation) {
+        Transaction next = heir;
+        if (next == null) {
+            return new LocalTransaction(engine, engine.begin(isolation));
+        }
+        heir = null;
+        next.setIsolation(isolation);
+        next.locks().keepExplicit();
+        return new LocalTransaction(engine, next);
+    }
+
+    @Override
+    public void admit(Execution definition) {
+        TransactionLocks locks = transaction.locksIfAny();
+        definition.setLockedTables(locks == null ? Set.of() : locks.tables());
+    }
+
     public int savepoints() {
         return savepoints.size();
     }
@@ -240,5 +277,9 @@ public final class LocalTransaction implements SessionTransaction {
             draft.close();
         }
         transaction.discard();
+        Transaction unbegun = heir;
+        if (unbegun != null) {
+            unbegun.discard();
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.session;
 
 import io.partita.planner.QueryEngine;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,15 @@ public interface SessionTransaction extends ExecutionScope {
     /** Ends the transaction, and returns what has to be sent, or null if there is nothing. The token is a random UUID. */
     @Nullable
     SessionCommit end(String token);
+
+    /** Makes its commit leave the locks of tables and the advisory locks to its {@link #successor}. After a failure, {@link #discard} ends them. */
+    void spareLocks(Execution execution);
+
+    /** Begins the next transaction of its block, after its commit. */
+    SessionTransaction successor(Isolation isolation);
+
+    /** Lets a definition, which runs outside of it, pass its locks of tables. */
+    void admit(Execution definition);
 
     void discard();
 }

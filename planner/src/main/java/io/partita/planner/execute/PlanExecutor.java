@@ -154,8 +154,9 @@ public final class PlanExecutor {
             return write(writing, arguments, execution, StatementRules.Step::finish);
         } else if (plan instanceof Plan.Staged staged) {
             if (transaction == null
-                    && staged.stages().stream().allMatch(stage -> stage.plan() instanceof Plan.Reading)) {
-                return new StagedRun(this, execution).executeAfterQueries(staged, arguments);
+                    && (execution.isInDraft()
+                            || staged.stages().stream().allMatch(stage -> stage.plan() instanceof Plan.Reading))) {
+                return new StagedRun(this, execution).executeOneByOne(staged, arguments);
             }
             Outcome outcome = transaction == null
                     ? atomic(execution)
@@ -501,6 +502,10 @@ public final class PlanExecutor {
     private Outcome writeItems(Plan.Writing plan, Arguments arguments, Execution execution) {
         ReadContext context = context(arguments, execution, true);
         Written written = written(plan.write(), context);
+        if (written.items() == 0) {
+            // No commit is going to show that the row was missing only during a change of its table.
+            execution.readCheck().afterRead(null);
+        }
         if (written.items() == 0 && !WriteExecutor.isSingle(plan.write())) {
             OutdatedPlans.checkWithoutWrites(plan.write().table());
         }
@@ -537,10 +542,7 @@ public final class PlanExecutor {
         return new StepsWriter.Queries() {
             @Override
             public @Nullable ReadState sharedState() {
-                List<Plan.Reading> queries = write.steps().stream()
-                        .map(PlanExecutor::queryOf)
-                        .filter(Objects::nonNull)
-                        .toList();
+                List<Plan.Reading> queries = write.queries().toList();
                 return queries.size() > 1 ? state(PlanAccesses.of(queries), context) : null;
             }
 
@@ -558,12 +560,6 @@ public final class PlanExecutor {
                                         .map(key -> new Lock(write.table().name(), key, LockMode.FOR_NO_KEY_UPDATE)));
             }
         };
-    }
-
-    private static Plan.@Nullable Reading queryOf(WritePlan write) {
-        return write instanceof WritePlan.EachFound found
-                ? found.query()
-                : write instanceof WritePlan.PutEach put ? put.query() : null;
     }
 
     /** The rows of the query of a write, with scans of its own; null if it has no query. */

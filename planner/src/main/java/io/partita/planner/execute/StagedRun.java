@@ -33,11 +33,7 @@ final class StagedRun {
 
     Outcome execute(Plan.Staged plan, Arguments given) {
         try {
-            Outcome outcome = part(plan.main(), afterStages(plan, given));
-            // A failure in a later row has to take the writes back.
-            if (outcome instanceof Outcome.Rows rows) {
-                outcome = new Outcome.Rows(ListedRows.of(rows.cursor(), execution));
-            }
+            Outcome outcome = listed(part(plan.main(), afterStages(plan, given)));
             unchecked.forEach(StatementRules.Step::finish);
             return outcome;
         } finally {
@@ -45,13 +41,21 @@ final class StagedRun {
         }
     }
 
-    /** Stages that only read need no transaction, so the write keeps its own limits. */
-    Outcome executeAfterQueries(Plan.Staged plan, Arguments given) {
+    /** Needs no transaction of its own: the stages only read, or a draft can take them back. So each write keeps its own limits. */
+    Outcome executeOneByOne(Plan.Staged plan, Arguments given) {
         try {
-            return executor.execute(plan.main(), afterStages(plan, given), execution);
+            Outcome outcome = executor.execute(plan.main(), afterStages(plan, given), execution);
+            return plan.main() instanceof Plan.Reading && execution.isInDraft() ? listed(outcome) : outcome;
         } finally {
             memory.release();
         }
+    }
+
+    /** A failure in a later row has to take the writes back. */
+    private Outcome listed(Outcome outcome) {
+        return outcome instanceof Outcome.Rows rows
+                ? new Outcome.Rows(ListedRows.of(rows.cursor(), execution))
+                : outcome;
     }
 
     private Arguments afterStages(Plan.Staged plan, Arguments given) {

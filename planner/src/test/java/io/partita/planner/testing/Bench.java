@@ -163,7 +163,8 @@ public final class Bench implements AutoCloseable {
                 table -> catalog.table(table).description(),
                 new RowLocks(store, clock(), (delay, task) -> {}),
                 () -> UUID.randomUUID().toString(),
-                duration -> {});
+                duration -> {},
+                null);
         return new PlanExecutor(transactions, catalog, workers, clock(), new CatalogTexts(catalog), null);
     }
 

@@ -5,6 +5,7 @@ import io.partita.engine.api.request.RequestToken;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.SessionCommit;
 import io.partita.session.wire.Payload;
@@ -12,7 +13,8 @@ import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 
 /** The commit of a transaction in a server. The client knows only its token, and so can settle it, but not send it again. */
-record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken unique, boolean hasDefinitions)
+record RemoteCommit(
+        RemoteSession session, SessionChannel channel, RequestToken unique, boolean hasDefinitions, boolean sparesLocks)
         implements SessionCommit {
     @Override
     public String token() {
@@ -23,7 +25,11 @@ record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken 
     public void send(SessionOptions options) {
         Reply.Held held = channel.held();
         try {
-            Payload.Committed committed = (Payload.Committed) exchange(options).orThrow();
+            Reply reply = exchange(options);
+            if (CallLimit.current() instanceof Execution execution) {
+                reply.effects().warnings().forEach(execution::warn);
+            }
+            Payload.Committed committed = (Payload.Committed) reply.orThrow();
             committed.tables().forEach(table -> session.wrote(table, 0));
         } catch (SessionLost lost) {
             if (held != Reply.Held.NOTHING) {
@@ -42,7 +48,7 @@ record RemoteCommit(RemoteSession session, SessionChannel channel, RequestToken 
 
     private Reply exchange(SessionOptions options) throws SessionLost {
         try {
-            return channel.exchange(new SessionRequest.Commit(token(), options), CallLimit.current());
+            return channel.exchange(new SessionRequest.Commit(token(), options, sparesLocks), CallLimit.current());
         } catch (QueryException unsent) {
             channel.release(new SessionRequest.Discard());
             throw unsent;

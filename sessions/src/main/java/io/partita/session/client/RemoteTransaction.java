@@ -44,6 +44,7 @@ final class RemoteTransaction implements SessionTransaction {
     private volatile @Nullable QueryEngine imitation;
 
     private volatile boolean hasBegun;
+    private volatile boolean sparesLocks;
     private volatile @Nullable Execution running;
 
     /** Guarded by the lock, which a request holds until its reply. */
@@ -187,10 +188,35 @@ final class RemoteTransaction implements SessionTransaction {
             SessionChannel bound = channel;
             return bound == null
                     ? local.end(token)
-                    : new RemoteCommit(session, bound, RequestToken.unique(UUID.fromString(token)), imitation != null);
+                    : new RemoteCommit(
+                            session,
+                            bound,
+                            RequestToken.unique(UUID.fromString(token)),
+                            imitation != null,
+                            sparesLocks && bound.canSpareLocks());
         } finally {
             lock.unlock();
         }
+    }
+
+    @Override
+    public void spareLocks(Execution execution) {
+        sparesLocks = true;
+        local.spareLocks(execution);
+    }
+
+    @Override
+    public SessionTransaction successor(Isolation isolation) {
+        RemoteTransaction next = new RemoteTransaction(session, local.successor(isolation), isolation);
+        next.channel = channel;
+        next.isLocal = isLocal;
+        return next;
+    }
+
+    /** A server does the same for the transaction that it has. */
+    @Override
+    public void admit(Execution definition) {
+        local.admit(definition);
     }
 
     /** Stops another thread's statement first, which may be waiting for a lock. */

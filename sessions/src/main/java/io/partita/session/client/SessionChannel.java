@@ -106,6 +106,10 @@ final class SessionChannel {
         }
     }
 
+    boolean canSpareLocks() {
+        return messages.canSpareLocks();
+    }
+
     private @Nullable SessionFrame frameIfFits(SessionRequest request) {
         try {
             return messages.of(request);

@@ -16,7 +16,7 @@ import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
 import io.partita.session.wire.SessionRequest;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The transaction of a session in a server, from its first request until its commit is sent. Any thread may measure it. */
@@ -67,41 +67,53 @@ final class ServedTransaction {
         transaction.restore(position);
     }
 
-    Payload commit(String token, SessionOptions options, Consumer<Execution.Progress> progress) {
-        require(new RequestToken(token).isUnique(), "the commit has no unique token");
+    /** Commits it. Only a draft takes long enough to report its progress and to be cancelled. */
+    Payload commit(SessionRequest.Commit request, SessionOptions options, Supplier<Execution> watched) {
+        require(new RequestToken(request.token()).isUnique(), "the commit has no unique token");
         LocalTransaction ending = current;
+        // There is none if all its statements have failed while they were prepared.
+        if (ending == null) {
+            return new Payload.Committed(List.of());
+        }
+        LocalTransaction next = null;
         try {
-            // There is none if all its statements have failed while they were prepared.
-            SessionCommit commit = ending == null ? null : ending.end(token);
-            if (commit == null) {
-                discard();
-                return new Payload.Committed(List.of());
+            if (request.sparesLocks()) {
+                ending.spareLocks(Execution.of(options));
             }
-            if (commit instanceof LocalCommit local) {
-                send(commit, options);
-                return new Payload.Committed(local.commit().tables().toList());
-            }
-            Execution reporting = Execution.of(options);
-            reporting.onProgress(progress);
-            return reporting.apply(() -> {
-                send(commit, options);
-                return new Payload.Committed(List.of());
-            });
+            SessionCommit commit = ending.end(request.token());
+            Payload committed =
+                    ending.isDraft() ? watched.get().apply(() -> send(commit, options)) : send(commit, options);
+            next = request.sparesLocks() ? ending.successor(isolation) : null;
+            return committed;
+        } catch (RuntimeException failure) {
+            ending.discard();
+            throw failure;
         } finally {
-            current = null;
+            current = next;
+        }
+    }
+
+    void admit(Execution definition) {
+        LocalTransaction transaction = current;
+        if (transaction != null) {
+            transaction.admit(definition);
         }
     }
 
     /** Only this node has the writes, so it sends them once more before it leaves an unknown outcome to the client. */
-    private void send(SessionCommit commit, SessionOptions options) {
+    private Payload send(@Nullable SessionCommit commit, SessionOptions options) {
         try {
-            commit.send(options);
+            if (commit != null) {
+                commit.send(options);
+            }
         } catch (QueryException failure) {
             if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN
                     || commit.resolve(workspace.engine()) != Resolution.COMMITTED) {
                 throw failure;
             }
         }
+        return new Payload.Committed(
+                commit instanceof LocalCommit local ? local.commit().tables().toList() : List.of());
     }
 
     /** The query layer that binds the statements of the session now. */

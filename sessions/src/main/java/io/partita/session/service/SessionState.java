@@ -112,7 +112,11 @@ final class SessionState {
         } else if (request instanceof SessionRequest.Explain explain) {
             return explain(explain);
         } else if (request instanceof SessionRequest.Commit commit) {
-            return transaction.commit(commit.token(), granted(commit.options()), progress);
+            SessionOptions options = granted(commit.options());
+            return transaction.commit(
+                    commit,
+                    options,
+                    () -> watched(options, SessionRequest.Settings.NONE).execution());
         } else if (request instanceof SessionRequest.Outline) {
             return transaction.outline();
         } else if (request instanceof SessionRequest.Close close) {
@@ -150,11 +154,7 @@ final class SessionState {
 
     private Payload execute(SessionRequest.Execute request) {
         PreparedQuery.Source source = granted(request.source());
-        ServedStatement statement =
-                new ServedStatement(source.options(), request.settings(), requestBytes.getAndSet(0));
-        statement.execution().onProgress(progress);
-
-        stopper.watch(statement);
+        ServedStatement statement = watched(source.options(), request.settings());
 
         return statement
                 .execution()
@@ -164,20 +164,32 @@ final class SessionState {
                         statement));
     }
 
+    private ServedStatement watched(SessionOptions options, SessionRequest.Settings settings) {
+        ServedStatement statement = new ServedStatement(options, settings, requestBytes.getAndSet(0));
+        statement.execution().onProgress(progress);
+        stopper.watch(statement);
+        return statement;
+    }
+
     private Payload run(PreparedQuery query, SessionRequest.Execute request, ServedStatement statement) {
         Plan plan = query.lastPlan();
         StatementEffect effect = StatementEffect.of(plan);
         boolean inTransaction = request.mode().inTransaction();
+        boolean isOnlyRehearsed = inTransaction
+                && effect == StatementEffect.DEFINES
+                && !statement.execution().options().draftsDefinitions(query.capabilities());
         if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.ChangingSettings
                 || plan instanceof Plan.OfPort
                 || (plan instanceof Plan.LockingTables && !inTransaction)
-                || (request.isBatch() && plan instanceof Plan.Reading)) {
+                || (request.isBatch() && (plan instanceof Plan.Reading || isOnlyRehearsed))) {
             throw new QueryException(
                     QueryErrorCode.INVALID_STATEMENT, "a session does not take this statement in this kind of request");
         } else if (effect != StatementEffect.DEFINES || inTransaction) {
             statement.tieToClient();
             stopper.watch(statement);
+        } else {
+            transaction.admit(statement.execution());
         }
         ExecutionScope runner = inTransaction ? transaction.in(request.mode()) : new LocalSession(workspace.engine());
         if (request.isBatch()) {

@@ -37,6 +37,11 @@ public final class Messages {
         this.ofReplies = protocol.replies.recentParts(8 << 10);
     }
 
+    /** Whether a commit can leave locks to the next transaction. */
+    public boolean canSpareLocks() {
+        return !protocol.isFirst();
+    }
+
     public static SessionFrame signal(byte type) {
         return new SessionFrame(type, new byte[0]);
     }

@@ -54,6 +54,10 @@ public final class Protocol {
         return NEWEST_FIRST.stream().filter(each -> each.name.equals(name)).findFirst();
     }
 
+    boolean isFirst() {
+        return name.equals(FIRST_NAME);
+    }
+
     /** The value of the header Upgrade. */
     public String name() {
         return name;

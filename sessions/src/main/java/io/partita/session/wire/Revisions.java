@@ -114,6 +114,7 @@ final class Revisions {
             .adding(3, SessionOptions.class, "edition", 1)
             .adding(3, WorkLimits.class, "maxWriteBytes", 0L)
             .adding(3, Reply.Held.class, "DRAFT", Reply.Held.WORK)
+            .adding(3, SessionRequest.Commit.class, "sparesLocks", false)
             .adding(3, SessionRequest.class, "Outline", null)
             .with(SessionRequest.Outline.class, "")
             .adding(3, Payload.class, "Outline", null)

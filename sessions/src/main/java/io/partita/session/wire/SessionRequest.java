@@ -6,6 +6,7 @@ import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,12 @@ public sealed interface SessionRequest {
 
     record Restore(int position) implements SessionRequest {}
 
-    /** Commits the transaction. If the reply is lost, the client settles the token at any node. */
-    record Commit(String token, SessionOptions options) implements SessionRequest {}
+    /**
+     * Commits the transaction. If the reply is lost, the client settles the token at any node.
+     *
+     * @param sparesLocks whether the next transaction gets its locks of tables and its advisory locks
+     */
+    record Commit(String token, SessionOptions options, boolean sparesLocks) implements SessionRequest {}
 
     record Discard() implements SessionRequest {}
 
@@ -54,7 +59,9 @@ public sealed interface SessionRequest {
 
     /** What an execution has beside its options. */
     record Settings(
-            long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn, Map<String, String> shown) {}
+            long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn, Map<String, String> shown) {
+        public static final Settings NONE = new Settings(0, 0, ZoneOffset.UTC, DrawnNumbers.Values.NONE, Map.of());
+    }
 
     /** Whether a request belongs to the transaction of the session. The first such request begins it. */
     record Mode(boolean inTransaction, Isolation isolation, boolean isReadOnly) {

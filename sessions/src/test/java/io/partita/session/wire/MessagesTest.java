@@ -124,7 +124,7 @@ class MessagesTest {
         fuzz(random, new Messages(Protocol.newest()).of(execute(VALUES)), MessagesTest::read);
         fuzz(
                 random,
-                new Messages(Protocol.newest()).of(new SessionRequest.Commit("token", SessionOptions.DEFAULT)),
+                new Messages(Protocol.newest()).of(new SessionRequest.Commit("token", SessionOptions.DEFAULT, false)),
                 MessagesTest::read);
         fuzz(random, new Messages(Protocol.newest()).of(REPLY), frame -> new Messages(Protocol.newest()).reply(frame));
     }

@@ -28,6 +28,13 @@ public final class SchemaKinship {
         return table.withSchema(table.schema().withOptions(options));
     }
 
+    /** Whether writes that were planned for one description of a table are right for another. */
+    public static boolean areAkin(TableDescription then, TableDescription now) {
+        return now.schemaStatus().version() == then.schemaStatus().version()
+                ? now.definition().key().equals(then.definition().key())
+                : newColumns(then, now).isPresent();
+    }
+
     /** As {@link #newColumns(TableDefinition, TableDefinition)}, but a table that has replaced another is not akin to it. */
     public static Optional<Set<String>> newColumns(TableDescription then, TableDescription now) {
         return then.created().equals(now.created())

@@ -292,7 +292,7 @@ public final class SqlCatalog {
         return cache.rights(table);
     }
 
-    /** For how many days a table keeps its history, or 0; not cached. */
+    /** For how many days a table keeps its history; not cached. It is 0 without one, as for a table that only a draft has. */
     public int historyDays(String table) {
         try {
             RecoveryWindow window = store.backups().window(table);
@@ -435,14 +435,28 @@ public final class SqlCatalog {
     /** The names of all tables without their companions, in order; not cached. */
     public List<String> tableNames() {
         try {
-            return store.listTables().stream()
-                    .map(name -> name.startsWith(SystemTable.NEXT) ? name.substring(SystemTable.NEXT.length()) : name)
+            List<String> stored = store.listTables();
+            return stored.stream()
+                    .map(name -> name.startsWith(SystemTable.NEXT) ? listedName(name, stored) : name)
                     .filter(name -> !SystemTable.isCompanion(name))
                     .distinct()
                     .sorted()
                     .toList();
         } catch (StoreException failure) {
             throw QueryException.of(failure);
+        }
+    }
+
+    /** A successor stands for a table whose key is changing. That of a draft does so only if the draft commits, which this waits for. */
+    private String listedName(String successor, List<String> stored) {
+        String name = successor.substring(SystemTable.NEXT.length());
+        try {
+            return stored.contains(name) || !store.capabilities().hasGate() || cache.find(name) != null
+                    ? name
+                    : successor;
+        } catch (QueryException deniedOrUnfinished) {
+            CallLimit.current().check();
+            return name;
         }
     }
 

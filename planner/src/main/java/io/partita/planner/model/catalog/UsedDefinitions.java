@@ -94,12 +94,7 @@ public final class UsedDefinitions {
         return find(
                         tables,
                         table -> !(catalog.exactly(table.name()) instanceof SqlTable now)
-                                || (now.description().schemaStatus().version()
-                                                != table.description()
-                                                        .schemaStatus()
-                                                        .version()
-                                        && SchemaKinship.newColumns(table.description(), now.description())
-                                                .isEmpty()))
+                                || !SchemaKinship.areAkin(table.description(), now.description()))
                 .isPresent();
     }
 

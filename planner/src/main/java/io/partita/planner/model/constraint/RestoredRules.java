@@ -28,8 +28,13 @@ public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
 
     /** The schema that the table of a record has after the change that it may be under. */
     public static TableSchema settled(TableSchema schema) {
-        PendingChange change = ofSource(schema).change();
+        PendingChange change = decided(ofSource(schema).change());
         return change == null ? schema : change.steps().schema();
+    }
+
+    /** The mark of a draft names a schema that may never have been committed. Until it is applied, the table is as before. */
+    private static @Nullable PendingChange decided(@Nullable PendingChange change) {
+        return change != null && change.draft() != null && !change.draft().isApplied() ? null : change;
     }
 
     /** The rules of a record as they are stored, whether or not it is marked. */
@@ -49,7 +54,7 @@ public record RestoredRules(RestoreMark mark, Map<String, String> targets) {
      */
     public TableRules of(TableSchema schema, UnaryOperator<TableSchema> adoption) {
         TableRules source = ofSource(schema);
-        PendingChange change = source.change();
+        PendingChange change = decided(source.change());
         return new TableRules(
                 source.constraints().stream().flatMap(this::redirected).toList(),
                 source.packed(),

@@ -11,6 +11,7 @@ import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A write of items, each of them one conditional request or a few. */
@@ -71,6 +72,16 @@ public sealed interface WritePlan {
     default boolean computesReturned() {
         Returned returned = returned();
         return returned != null && !returned.outputs().stream().allMatch(Scalar.Attribute.class::isInstance);
+    }
+
+    /** The queries that give it its rows. */
+    default Stream<Plan.Reading> queries() {
+        if (this instanceof Steps all) {
+            return all.steps().stream().flatMap(WritePlan::queries);
+        }
+        return this instanceof PutEach put
+                ? Stream.of(put.query())
+                : this instanceof EachFound found ? Stream.of(found.query()) : Stream.empty();
     }
 
     /**

@@ -53,6 +53,7 @@ public final class Execution extends CallLimit {
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private boolean isInDraft;
+    private Set<String> lockedTables = Set.of();
     private @Nullable NumberBlocks blocks;
     private Consumer<Progress> listener = progress -> {};
 
@@ -104,6 +105,20 @@ public final class Execution extends CallLimit {
     public NumberBlocks blocks() {
         blocks = blocks == null ? new NumberBlocks() : blocks;
         return blocks;
+    }
+
+    /** Begins the next statement of a batch. The blocks so far are used for good. */
+    public void forgetBlocks() {
+        blocks = null;
+    }
+
+    /** The tables that the block of a definition has locked itself, so that the definition must not wait for them. */
+    public Set<String> lockedTables() {
+        return parent == null ? lockedTables : parent.lockedTables();
+    }
+
+    public void setLockedTables(Set<String> tables) {
+        lockedTables = tables;
     }
 
     private Execution child(SessionOptions own) {

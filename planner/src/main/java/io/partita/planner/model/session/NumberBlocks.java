@@ -23,12 +23,6 @@ public final class NumberBlocks {
         return type.cast(taken.get(next++).block());
     }
 
-    /** Begins a statement. The blocks so far are used for good. */
-    public void clear() {
-        taken.clear();
-        next = 0;
-    }
-
     /** Begins the statement again, after all its rows were taken back. */
     public void rewind() {
         next = 0;

@@ -93,6 +93,7 @@ public final class DraftCommit {
                                         + failure.getMessage()));
             }
         }
+        new DraftRemains(context).sweep();
     }
 
     private DraftVerdict decide(ChangeLease lease, ChangeContext ending, Consumer<List<WriteRequest>> decide) {
@@ -246,6 +247,7 @@ public final class DraftCommit {
                 .withSchema(mark(table.schema(), Steps.reshaping(true, List.of(), List.of(), later)));
         boolean isFreed = content.dropped().contains(name)
                 || content.tables().stream().anyMatch(other -> name.equals(other.origin()));
+        new DraftRemains(context).outwait(successor.name(), lease);
         try {
             SqlTable created =
                     context.catalog().of(lease.around(() -> context.store().createTable(successor)));

@@ -42,18 +42,8 @@ record DraftCompletion(ChangeContext context) {
             if (journal == null) {
                 release(marked);
                 return true;
-            } else if (!ChangeLease.hasExpired(journal, context)) {
-                return false;
             }
-            try (ChangeLease lease = new ChangeLease(context, journal, true)) {
-                lease.hold(journal.rules().change().steps());
-                context.catalog().leases().forget(journal.name());
-                if (journal.fence() != Fence.NONE) {
-                    lease.outlast(Settling.LAST_REQUESTS);
-                }
-                finish(lease, DraftVerdict.settle(context, lease));
-            }
-            return true;
+            return tryTakeOver(journal);
         } catch (QueryException | StoreException failure) {
             // A client with more rights, or one that came first, does the work.
             if (isOvertaken(failure) || QueryException.ofEither(failure).isDenial()) {
@@ -61,6 +51,22 @@ record DraftCompletion(ChangeContext context) {
             }
             throw failure;
         }
+    }
+
+    /** Ends the commit of a journal. Returns false if its owner may still be at work. */
+    boolean tryTakeOver(SqlTable journal) {
+        if (!ChangeLease.hasExpired(journal, context)) {
+            return false;
+        }
+        try (ChangeLease lease = new ChangeLease(context, journal, true)) {
+            lease.hold(journal.rules().change().steps());
+            context.catalog().leases().forget(journal.name());
+            if (journal.fence() != Fence.NONE) {
+                lease.outlast(Settling.LAST_REQUESTS);
+            }
+            finish(lease, DraftVerdict.settle(context, lease));
+        }
+        return true;
     }
 
     private static boolean isOvertaken(RuntimeException failure) {
@@ -94,6 +100,13 @@ record DraftCompletion(ChangeContext context) {
                 .distinct()
                 .toList();
         String name = journal.table().name();
+        // Successors go before the journal, because nothing else leads to them.
+        marked.stream()
+                .filter(table -> table.startsWith(SystemTable.NEXT))
+                .map(context::describe)
+                .filter(table ->
+                        markOf(table, name) != null || (table != null && new DraftRemains(context).isBare(table)))
+                .forEach(table -> context.dropIfExists(journal, table.name()));
         context.dropIfExists(journal, name);
         journal.forget();
         marked.stream()
@@ -218,10 +231,7 @@ record DraftCompletion(ChangeContext context) {
         }
         try {
             if (table.name().startsWith(SystemTable.NEXT)) {
-                table.fence().around(() -> {
-                    context.store().deleteTable(table.name());
-                    return table;
-                });
+                new DraftRemains(context).drop(table);
             } else {
                 context.alter(table, table.name(), schema);
             }

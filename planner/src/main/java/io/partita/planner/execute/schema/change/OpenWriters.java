@@ -95,8 +95,11 @@ final class OpenWriters {
     }
 
     /** Takes all locks or none, in the place of those that it has. */
-    boolean take(List<Lock> locks, Duration patience) {
+    boolean take(List<Lock> wanted, Duration patience) {
         release();
+        List<Lock> locks = wanted.stream()
+                .filter(lock -> !context.execution().lockedTables().contains(lock.table()))
+                .toList();
         if (locks.isEmpty() || !context.store().capabilities().hasGate()) {
             return true;
         }

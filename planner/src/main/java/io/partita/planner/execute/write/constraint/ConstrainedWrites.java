@@ -47,6 +47,9 @@ public final class ConstrainedWrites implements StatementRules {
     private final Execution execution;
     private final Relatives relatives;
 
+    /** What the last attempt at a part has left to do. */
+    private List<ForeignKeys.Cascade> unfinished = List.of();
+
     /** @param defaults binds those of a table, for ON DELETE SET DEFAULT */
     public ConstrainedWrites(
             WritePlan plan,
@@ -85,7 +88,10 @@ public final class ConstrainedWrites implements StatementRules {
     /** Executes the statement with autocommit. Its rows need transactions anyway, so it is atomic on every store unless the session says no. */
     public <T> T alone(ItemStore store, Function<ItemStore, T> statement) {
         if (WriteExecutor.writesOneItem(plan)) {
-            return plan.failsOnDuplicates() ? insertOne(store, statement) : atomic.executeWhole(plan, this, statement);
+            T result =
+                    plan.failsOnDuplicates() ? insertOne(store, statement) : atomic.executeWhole(plan, this, statement);
+            finishCascades();
+            return result;
         }
         return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
                 ? statement.apply(forEachRow(null, store))
@@ -123,7 +129,8 @@ public final class ConstrainedWrites implements StatementRules {
 
     @Override
     public Step begin(Transaction transaction) {
-        Enforcement enforcement = new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
+        Enforcement enforcement = enforcement(transaction);
+        unfinished = enforcement.foreignKeys().unfinished();
         return new Step() {
             @Override
             public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
@@ -138,6 +145,21 @@ public final class ConstrainedWrites implements StatementRules {
                 });
             }
         };
+    }
+
+    private Enforcement enforcement(Transaction transaction) {
+        return new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
+    }
+
+    private void finishCascades() {
+        List<ForeignKeys.Cascade> cascades = unfinished;
+        unfinished = List.of();
+        if (!cascades.isEmpty()) {
+            guarded(() -> {
+                new LongCascades(atomic, this::enforcement, context).finish(cascades);
+                return cascades;
+            });
+        }
     }
 
     private long writeId() {
@@ -200,9 +222,11 @@ public final class ConstrainedWrites implements StatementRules {
 
     /** Most groups succeed as a whole. One that fails for its rows is halved until the row is found. */
     private List<WriteOutcome> attempt(@Nullable Transaction transaction, List<WriteRequest> group) {
+        List<WriteOutcome> done;
         try {
-            return transaction == null ? commit(group) : undoing(transaction, group);
+            done = transaction == null ? commit(group) : undoing(transaction, group);
         } catch (QueryException failure) {
+            unfinished = List.of();
             boolean isOfRows = AtomicStatement.isTooLarge(failure)
                     || failure.code().sqlState().startsWith("2")
                     || failure.code() == QueryErrorCode.TYPE_MISMATCH;
@@ -216,6 +240,9 @@ public final class ConstrainedWrites implements StatementRules {
             outcomes.addAll(attempt(transaction, group.subList(group.size() / 2, group.size())));
             return outcomes;
         }
+        // The group is written, so a failure from here on must not try it again.
+        finishCascades();
+        return done;
     }
 
     private List<WriteOutcome> commit(List<WriteRequest> group) {

@@ -115,7 +115,7 @@ final class Enforcement {
             newRows.forEach(row -> primary.otherPlaces(row, arguments).forEach(place -> keys.add(place.key())));
         }
         items.lock(requests.stream()
-                .filter(request -> request instanceof WriteRequest.Delete && foreignKeys.hasChildren(table))
+                .filter(request -> request instanceof WriteRequest.Delete && ReferenceChecks.hasChildren(table))
                 .map(request -> ItemId.of(table.definition().key(), request).lock(LockMode.FOR_UPDATE)));
         items.lock(keys.stream().map(key -> new Lock(table.name(), key, LockMode.FOR_NO_KEY_UPDATE)));
         items.fetch(table.name(), table.definition().key(), keys);
@@ -166,6 +166,10 @@ final class Enforcement {
     /** Takes a change that the caller has evaluated, and has written to the transaction. */
     void add(ItemId id, RowChange change) {
         rows.record(id, change);
+    }
+
+    ForeignKeys foreignKeys() {
+        return foreignKeys;
     }
 
     private void followChanges() {

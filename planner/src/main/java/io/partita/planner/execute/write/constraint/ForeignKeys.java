@@ -1,17 +1,14 @@
 package io.partita.planner.execute.write.constraint;
 
-import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.parser.syntax.ConstraintClause.Action;
-import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.write.constraint.ReferenceChecks.Found;
 import io.partita.planner.execute.write.transaction.CurrentItems;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
@@ -19,7 +16,6 @@ import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
-import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
@@ -30,28 +26,32 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps links and stamps in step with the rows, carries out the actions of foreign keys, and checks them when a statement ends. */
 final class ForeignKeys {
+    /** A part of a statement changes so many children, and leaves the others to further parts. */
+    static final int CHILDREN_OF_A_PART = 2_000;
+
     private final CurrentItems items;
     private final Relatives relatives;
     private final RowWrites rows;
     private final Function<SqlTable, RowDefaults> defaults;
     private final Arguments arguments;
-    private final long write;
+    private final ReferenceChecks checks;
     private final List<Found> newChildren = new ArrayList<>();
     private final List<Found> lostParents = new ArrayList<>();
 
     /** The tables that an action has reached. It goes on from them, whatever their options are. */
     private final Set<String> reached = new HashSet<>();
 
-    /** A row of the child or of the parent of a foreign key. */
-    private record Found(Reference reference, Item row) {}
+    private final Set<ItemId> children = new HashSet<>();
+    private final List<Cascade> unfinished = new ArrayList<>();
+
+    /** The action of a foreign key on the children of one parent. */
+    record Cascade(Reference reference, Action action, RowChange parent) {}
 
     /** @param write differs from that of other transactions */
     ForeignKeys(
@@ -66,14 +66,7 @@ final class ForeignKeys {
         this.rows = rows;
         this.defaults = defaults;
         this.arguments = arguments;
-        this.write = write;
-    }
-
-    /** Whether a foreign key refers to a table. A delete then waits for new children before it holds up the writers of its row. */
-    boolean hasChildren(SqlTable table) {
-        return !table.rules().referrers().isEmpty()
-                || table.rules().all(ForeignKey.class).stream()
-                        .anyMatch(key -> key.parent().equals(table.name()));
+        this.checks = new ReferenceChecks(items, arguments, write);
     }
 
     /** Follows changes. The actions among this change further rows, which the caller passes in next. */
@@ -91,7 +84,7 @@ final class ForeignKeys {
         List<Runnable> actions = new ArrayList<>();
         for (RowChange change : changes) {
             if (change.before() != null) {
-                relatives.to(change.table()).forEach(reference -> act(reference, change, actions));
+                relatives.to(change.table()).forEach(reference -> act(reference, change, changes.size() == 1, actions));
             }
         }
         actions.forEach(Runnable::run);
@@ -115,12 +108,12 @@ final class ForeignKeys {
                     && TableTraits.checksForeignKeys(change.table().definition())) {
                 newChildren.add(new Found(reference, change.after()));
             } else {
-                links.add(() -> stamp(reference, after));
+                links.add(() -> checks.stamp(reference, after));
             }
         }
     }
 
-    private void act(Reference reference, RowChange change, List<Runnable> actions) {
+    private void act(Reference reference, RowChange change, boolean isAlone, List<Runnable> actions) {
         List<@Nullable AttributeValue> before = reference.referenced().known(change.before());
         if (before == null || reference.areEqual(change.before(), change.after(), arguments)) {
             return;
@@ -129,29 +122,63 @@ final class ForeignKeys {
                 || (!relatives.isStrict(reference.child())
                         && !relatives.isStrict(reference.parent())
                         && !reached.contains(reference.parent().name()))) {
-            removeStamps(reference, change.before());
+            checks.removeStamps(reference, change.before());
             return;
         }
         items.lock(change.id(change.before()), LockMode.FOR_UPDATE);
         Action action = change.after() == null
                 ? reference.key().onDelete()
                 : reference.key().onUpdate();
-        lostParents.add(new Found(reference, change.before()));
-        if (action == Action.NO_ACTION) {
-            return;
+        Cascade cascade = new Cascade(reference, action, change);
+        // Later parts could not tell the children of parents apart that exchange their keys.
+        boolean mayDivide = items.arePart() && (isAlone || change.after() == null);
+        // One child beyond the limit is enough to fail the transaction.
+        int most = mayDivide ? CHILDREN_OF_A_PART : items.limit();
+        int earlier = actions.size();
+        if (action != Action.NO_ACTION) {
+            checks.forEachChild(reference, change.before(), child -> {
+                if (action == Action.RESTRICT) {
+                    throw ConstraintErrors.stillReferenced(reference, change.before());
+                }
+                reached.add(reference.child().name());
+                actions.add(() -> carryOut(cascade, child));
+                children.add(child);
+                return children.size() <= most;
+            });
         }
-        forEachChild(reference, change.before(), child -> {
-            if (action == Action.RESTRICT) {
-                throw ConstraintErrors.stillReferenced(reference, change.before());
-            }
-            reached.add(reference.child().name());
-            actions.add(() -> carryOut(reference, action, child, change));
-            return true;
-        });
+        if (mayDivide && actions.size() > earlier && children.size() > most) {
+            unfinished.add(cascade);
+        } else {
+            end(cascade);
+        }
+    }
+
+    /** The cascades that have not reached all children. */
+    List<Cascade> unfinished() {
+        return unfinished;
+    }
+
+    /** Goes on with a cascade of an earlier part. */
+    void resume(Cascade cascade, List<ItemId> candidates) {
+        SqlTable child = cascade.reference().child();
+        reached.add(child.name());
+        items.fetch(
+                child.name(),
+                child.definition().key(),
+                candidates.stream().map(ItemId::key).toList());
+        candidates.forEach(id -> carryOut(cascade, id));
+    }
+
+    /** Makes {@link #finish} check that a cascade has left no child. */
+    void end(Cascade cascade) {
+        lostParents.add(new Found(cascade.reference(), cascade.parent().before()));
     }
 
     /** An earlier action may have deleted, moved or changed the child. */
-    private void carryOut(Reference reference, Action action, ItemId id, RowChange parent) {
+    private void carryOut(Cascade cascade, ItemId id) {
+        Reference reference = cascade.reference();
+        Action action = cascade.action();
+        RowChange parent = cascade.parent();
         SqlTable child = reference.child();
         if (!reference.refersTo(items.read(id), parent.before(), arguments)) {
             return;
@@ -184,43 +211,13 @@ final class ForeignKeys {
                         id.table(), id.key(), new Update(assignments), child.guard(WriteOptions.DEFAULT)));
     }
 
-    /** Passes on the children of a parent. The commit fails if another transaction adds one after the stamp was read, which is first. */
-    private void forEachChild(Reference reference, Item parent, Predicate<ItemId> visitor) {
-        reference.valuesOfParent(parent, arguments).forEach(values -> forEachChild(reference, parent, values, visitor));
-    }
-
-    private void forEachChild(
-            Reference reference, Item parent, List<@Nullable AttributeValue> values, Predicate<ItemId> visitor) {
-        SqlTable child = reference.child();
-        ItemId stamp = Guards.of(child).guard(reference.key(), values);
-        items.depend(stamp, Guards.IDENTITY);
-        Predicate<PrimaryKey> verified = key -> {
-            ItemId id = new ItemId(child.name(), key);
-            boolean cascades = reference.key().onDelete() == Action.CASCADE && hasChildren(child);
-            items.lock(id, cascades ? LockMode.FOR_UPDATE : LockMode.FOR_NO_KEY_UPDATE);
-            return !reference.refersTo(items.read(id), parent, arguments) || visitor.test(id);
-        };
-        if (reference.key().hasLinks()) {
-            items.forEach(stamp.table(), Guards.KEY, Guards.links(stamp), link -> verified.test(Guards.row(link)));
-            return;
-        }
-        KeyCondition range = reference.childRange(parent);
-        if (range != null) {
-            items.forEach(
-                    child.name(),
-                    child.definition().key(),
-                    range,
-                    row -> verified.test(KeyValues.of(child.definition().key(), row)));
-        }
-    }
-
     /**
      * Checks that no row is left without its parent.
      *
      * @throws QueryException FOREIGN_KEY_VIOLATION
      */
     void finish() {
-        lostParents.forEach(lost -> checkOrDefer(lost, ForeignKeys::checkChildless));
+        lostParents.forEach(lost -> checks.checkOrDefer(lost, ReferenceChecks::checkChildless));
         // A parent whose key is known is locked first, and so is read only once.
         items.lock(newChildren.stream()
                 .filter(found -> found.reference().guard() == null)
@@ -236,80 +233,8 @@ final class ForeignKeys {
                     reference.firstKey(),
                     ids.stream().map(ItemId::key).toList()));
         }
-        newChildren.forEach(found -> checkOrDefer(found, ForeignKeys::checkParent));
+        newChildren.forEach(found -> checks.checkOrDefer(found, ReferenceChecks::checkParent));
         lostParents.clear();
         newChildren.clear();
-    }
-
-    /** A check that passes now needs no second run: a later statement that breaks the key makes a check of its own. */
-    private void checkOrDefer(Found found, BiConsumer<ForeignKeys, Found> check) {
-        try {
-            check.accept(this, found);
-        } catch (QueryException failure) {
-            if (failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
-                    || !items.defer(found.reference().key(), later -> check.accept(afterStatement(later), found))) {
-                throw failure;
-            }
-        }
-    }
-
-    /** The same on later items, and without the time-out of the statement. */
-    private ForeignKeys afterStatement(CurrentItems later) {
-        return new ForeignKeys(
-                later,
-                relatives,
-                rows,
-                defaults,
-                new Arguments(List.of(), arguments.now(), arguments.timeZone()),
-                write);
-    }
-
-    private void checkChildless(Found lost) {
-        Reference reference = lost.reference();
-        if (reference.findParent(reference.asChild(lost.row()), items::read, arguments) == null) {
-            forEachChild(reference, lost.row(), child -> {
-                throw ConstraintErrors.stillReferenced(reference, lost.row());
-            });
-            removeStamps(reference, lost.row());
-        }
-    }
-
-    private void removeStamps(Reference reference, Item parent) {
-        reference
-                .valuesOfParent(parent, arguments)
-                .forEach(values ->
-                        items.write(Guards.delete(Guards.of(reference.child()).guard(reference.key(), values))));
-    }
-
-    private void checkParent(Found found) {
-        Reference reference = found.reference();
-        SqlTable child = reference.child();
-        List<@Nullable AttributeValue> values = reference.valuesOfChild(found.row());
-        if (!values.equals(reference.valuesOfChild(items.read(
-                new ItemId(child.name(), KeyValues.of(child.definition().key(), found.row())))))) {
-            return;
-        }
-        SqlTable table = reference.parent();
-        Item parent = items.findLocked(
-                reader -> reference.findParent(found.row(), reader, arguments),
-                row -> row == null
-                        ? List.of()
-                        : List.of(new Lock(
-                                table.name(), KeyValues.of(table.definition().key(), row), LockMode.FOR_KEY_SHARE)));
-        if (parent == null) {
-            throw ConstraintErrors.orphan(reference, found.row());
-        }
-
-        items.require(
-                new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
-                reference.unchanged(parent),
-                table.guard(WriteOptions.DEFAULT).schemaVersion(),
-                () -> ConstraintErrors.orphan(reference, found.row()));
-        stamp(reference, values);
-    }
-
-    private void stamp(Reference reference, List<@Nullable AttributeValue> values) {
-        items.write(Guards.put(
-                Guards.of(reference.child()).guard(reference.key(), values), null, write, WriteOptions.DEFAULT));
     }
 }

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -314,6 +315,38 @@ public final class TransactionLocks implements AutoCloseable {
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
+    }
+
+    /** As {@link #checkBeforeCommit}, for a commit that is not going to check the recorded locks. */
+    public void checkAll() {
+        checkBeforeCommit();
+        if (!items.holdsAll()) {
+            throw LockOwner.lost("a lock of the transaction has expired");
+        }
+    }
+
+    /** The tables that it has locked as a whole. */
+    public Set<String> tables() {
+        return ofTables.stream().map(Lock::table).collect(Collectors.toSet());
+    }
+
+    /** Whether it has a lock of a table or an advisory lock. */
+    public boolean hasExplicit() {
+        return !ofTables.isEmpty() || recorded.stream().anyMatch(TransactionLocks::isAdvisory);
+    }
+
+    /** Ends all other locks. */
+    public void keepExplicit() {
+        releaseSince(0, lock -> !ofTables.contains(lock));
+        for (Lock lock : List.copyOf(recorded)) {
+            if (lock.key() != null && !isAdvisory(lock)) {
+                releaseRecorded(lock);
+            }
+        }
+    }
+
+    private static boolean isAdvisory(Lock lock) {
+        return lock.key() != null && lock.table().equals(SystemTable.ROW_LOCKS.tableName());
     }
 
     private QueryException giveWay() {

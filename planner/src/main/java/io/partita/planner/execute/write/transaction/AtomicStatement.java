@@ -28,6 +28,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,16 @@ public final class AtomicStatement {
             } finally {
                 own.discard();
             }
+        }
+    }
+
+    /** Reads items in a transaction that commits nothing. */
+    public void read(Consumer<CurrentItems> reading) {
+        Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+        try {
+            reading.accept(own.current());
+        } finally {
+            own.discard();
         }
     }
 

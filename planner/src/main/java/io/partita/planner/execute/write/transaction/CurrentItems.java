@@ -17,8 +17,10 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ItemRow;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
@@ -194,9 +196,19 @@ public final class CurrentItems {
         } while (start != null);
     }
 
-    /** Lets a failed check of a foreign key run again at the commit. Returns false if the key is not deferred. */
-    public boolean defer(TableConstraint.ForeignKey key, Consumer<CurrentItems> check) {
-        return transaction.defer(key, check);
+    /** Lets a failed check of a row run again at the commit, or after the last part of its statement. Returns false if it cannot wait. */
+    public boolean defer(TableConstraint.ForeignKey key, Item row, Consumer<CurrentItems> check) {
+        return transaction.defer(key, HeapSize.of(new ItemRow(row)), check);
+    }
+
+    /** Whether the transaction writes a part of a statement into a draft. */
+    public boolean arePart() {
+        return transaction.isPart();
+    }
+
+    /** How many items the transaction can have. */
+    public int limit() {
+        return transaction.mostItems();
     }
 
     /** What reading has cost since this was asked last. */

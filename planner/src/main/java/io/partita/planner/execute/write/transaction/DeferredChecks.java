@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
 import org.pcollections.PStack;
@@ -20,17 +21,21 @@ import org.pcollections.PStack;
  *
  * @param ofAll whether all deferrable keys are deferred; null leaves that to their declarations
  * @param byName the same for single keys, which goes first
+ * @param bytes the heap that the waiting checks take
  */
-record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PStack<Check> waiting) {
-    static final DeferredChecks NONE = new DeferredChecks(null, Map.of(), ConsPStack.empty());
+record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PStack<Check> waiting, long bytes) {
+    static final DeferredChecks NONE = new DeferredChecks(null, Map.of(), ConsPStack.empty(), 0);
+
+    /** So many checks share what they have read. */
+    private static final int CHECKS_AT_A_TIME = 100;
 
     /** A check that has failed once. It throws if it fails again. */
-    record Check(ForeignKey key, StatementOrigin origin, Consumer<CurrentItems> again) {
+    record Check(ForeignKey key, StatementOrigin origin, long bytes, Consumer<CurrentItems> again) {
         void run(CurrentItems items) {
             try {
                 again.accept(items);
             } catch (QueryException failure) {
-                throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION || !key.isDeferrable()
                         ? failure
                         : QueryException.of(
                                 failure.code(),
@@ -46,7 +51,7 @@ record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PSta
     }
 
     DeferredChecks with(Check check) {
-        return new DeferredChecks(ofAll, byName, waiting.plus(check));
+        return new DeferredChecks(ofAll, byName, waiting.plus(check), bytes + check.bytes());
     }
 
     /** @param names none for all */
@@ -54,22 +59,25 @@ record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PSta
         Map<String, Boolean> modes = new HashMap<>(byName);
         names.forEach(name -> modes.put(name, defers));
         return names.isEmpty()
-                ? new DeferredChecks(defers, Map.of(), waiting)
-                : new DeferredChecks(ofAll, modes, waiting);
+                ? new DeferredChecks(defers, Map.of(), waiting, bytes)
+                : new DeferredChecks(ofAll, modes, waiting, bytes);
     }
 
     /** Runs the checks that are no longer deferred, the oldest first, and returns what remains. */
-    DeferredChecks afterDue(CurrentItems items) {
+    DeferredChecks afterDue(Supplier<CurrentItems> items) {
         List<Check> checks = new ArrayList<>(waiting);
         Collections.reverse(checks);
-        PStack<Check> remaining = ConsPStack.empty();
+        DeferredChecks remaining = new DeferredChecks(ofAll, byName, ConsPStack.empty(), 0);
+        CurrentItems current = null;
+        int done = 0;
         for (Check check : checks) {
             if (defers(check.key())) {
-                remaining = remaining.plus(check);
+                remaining = remaining.with(check);
             } else {
-                check.run(items);
+                current = done++ % CHECKS_AT_A_TIME == 0 ? items.get() : current;
+                check.run(current);
             }
         }
-        return new DeferredChecks(ofAll, byName, remaining);
+        return remaining;
     }
 }

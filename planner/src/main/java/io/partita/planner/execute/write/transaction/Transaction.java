@@ -96,6 +96,12 @@ public final class Transaction {
 
     private volatile @Nullable TransactionSnapshot beforeDraft;
 
+    /** Empties the transaction into its draft, if it has one. */
+    private Runnable relief = () -> {};
+
+    /** The transaction of the draft in which this one writes a part of a statement. */
+    private @Nullable Transaction outer;
+
     /**
      * A transaction without writes.
      *
@@ -330,8 +336,27 @@ public final class Transaction {
         return isInDraft || !items.all().stream().allMatch(TrackedItem::isUnchanged);
     }
 
-    /** Lets it go on in a draft, and returns whether that has to hold what it reads. */
-    public boolean moveTo(Transactions ofDraft) {
+    Transaction within(@Nullable Transaction ofDraft) {
+        outer = ofDraft;
+        return this;
+    }
+
+    /** Whether it writes a part of a statement into a draft. */
+    boolean isPart() {
+        return outer != null;
+    }
+
+    int mostItems() {
+        return limit.items();
+    }
+
+    /**
+     * Lets it go on in a draft, and returns whether that has to hold what it reads.
+     *
+     * @param flush runs between checks that were put off
+     */
+    public boolean moveTo(Transactions ofDraft, Runnable flush) {
+        relief = flush;
         boolean isSerializable = checksReads();
         store = ofDraft.store();
         tables = tables.in(ofDraft.catalog());
@@ -374,7 +399,7 @@ public final class Transaction {
     public void checkDeferred() {
         try {
             if (!deferred.waiting().isEmpty()) {
-                setConstraints(Set.of(), false);
+                check(deferred.setting(Set.of(), false), relief);
             }
         } catch (QueryException failure) {
             throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
@@ -391,20 +416,50 @@ public final class Transaction {
      * @throws QueryException FOREIGN_KEY_VIOLATION
      */
     public void setConstraints(Set<String> names, boolean defers) {
+        check(deferred.setting(names, defers), () -> {});
+    }
+
+    /** Begins a statement that goes straight into its draft. */
+    public void beginParts(String text, SessionOptions options) {
+        latest = new StatementOrigin(statements + 1, text, false);
+        limit = options.transactions().limit(store.capabilities());
+        maxHeapBytes = options.maxIntermediateBytes();
+    }
+
+    /** Ends a statement that was written in parts, with the checks that a part could not pass alone. */
+    public void checkParts() {
+        check(deferred, relief);
+    }
+
+    private void check(DeferredChecks checks, Runnable between) {
         try {
-            deferred = deferred.setting(names, defers).afterDue(current());
+            deferred = checks.afterDue(() -> {
+                between.run();
+                return current();
+            });
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         }
     }
 
-    /** Puts off a check if its key is deferred. Only a statement of {@link #execute} can be followed by another one that mends the rows. */
-    boolean defer(TableConstraint.ForeignKey key, Consumer<CurrentItems> check) {
-        if (!takesStatements || !deferred.defers(key)) {
-            return false;
+    /**
+     * Puts off a check if its key is deferred, or until the last part of its statement. Only a statement of {@link #execute} can be
+     * followed by another one that mends the rows.
+     *
+     * @param bytes the heap that the check takes
+     */
+    boolean defer(TableConstraint.ForeignKey key, long bytes, Consumer<CurrentItems> check) {
+        Transaction keeper = Objects.requireNonNullElse(outer, this);
+        boolean canWait =
+                outer == null ? takesStatements && deferred.defers(key) : keeper.deferred.bytes() < keeper.maxHeapBytes;
+        if (canWait) {
+            keeper.putOff(key, bytes, check);
         }
-        deferred = deferred.with(new DeferredChecks.Check(key, latest, check));
-        return true;
+        return canWait;
+    }
+
+    private synchronized void putOff(TableConstraint.ForeignKey key, long bytes, Consumer<CurrentItems> check) {
+        deferred = deferred.with(new DeferredChecks.Check(key, latest, bytes, check));
     }
 
     private synchronized TrackedItems withSpareChecks() {
@@ -471,6 +526,18 @@ public final class Transaction {
             owner.close();
         }
         return owner;
+    }
+
+    /** The owner of its locks, if a statement has asked for one. */
+    public @Nullable TransactionLocks locksIfAny() {
+        return locks;
+    }
+
+    /** Passes its locks to a transaction that has none yet. Its own commit then ends no lock. */
+    public void passLocksTo(Transaction next) {
+        locks().checkAll();
+        next.locks = locks;
+        locks = null;
     }
 
     /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */

@@ -23,16 +23,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param catalog the tables by their names
  * @param tokens makes texts that no other client of the store makes, of at most 36 characters
+ * @param outer the transaction whose draft the store is, or null
  */
 public record Transactions(
         ItemStore store,
         Function<String, TableDescription> catalog,
         RowLocks locks,
         Supplier<String> tokens,
-        Workers.Pause pause) {
+        Workers.Pause pause,
+        @Nullable Transaction outer) {
 
     public Transaction begin(Isolation isolation) {
-        return new Transaction(store, catalog, this::newLocks, isolation);
+        return new Transaction(store, catalog, this::newLocks, isolation).within(outer);
     }
 
     /** The token of a statement with auto-commit. A token is one more write, and only a request that crosses a network is ever repeated. */

@@ -69,18 +69,12 @@ final class UsedTables {
                     ? CommitFailures.ofMissingTable(Stream.of(table), missing)
                     : missing;
         }
-        if (!isAkin(then, now)) {
+        if (!SchemaKinship.areAkin(then, now)) {
             throw new QueryException(
                     QueryErrorCode.TRANSACTION_CONFLICT,
                     "the table \"" + table + "\" was altered or replaced during the transaction"
                             + CommitFailures.AGAIN);
         }
-    }
-
-    private static boolean isAkin(TableDescription then, TableDescription now) {
-        return now.schemaStatus().version() == then.schemaStatus().version()
-                ? now.definition().key().equals(then.definition().key())
-                : SchemaKinship.newColumns(then, now).isPresent();
     }
 
     /** Lets the next use of a table take its definition of then, unless the transaction has items of it. */

@@ -51,7 +51,12 @@ final class TransactionModelTest {
     private Transaction begin(Isolation isolation) {
         RowLocks locks = new RowLocks(bench.plainStore(), InstantSource.system(), (delay, task) -> {});
         return new Transactions(
-                        bench.plainStore(), bench.plainStore()::describeTable, locks, () -> "owner", duration -> {})
+                        bench.plainStore(),
+                        bench.plainStore()::describeTable,
+                        locks,
+                        () -> "owner",
+                        duration -> {},
+                        null)
                 .begin(isolation);
     }
 

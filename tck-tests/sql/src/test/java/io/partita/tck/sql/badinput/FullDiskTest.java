@@ -1,9 +1,13 @@
 package io.partita.tck.sql.badinput;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatObject;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.fixtures.Prerequisite;
+import io.partita.tck.sql.estimates.Client;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +22,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device without room, which only root can make; skipped for everybody else. */
 @Tag("ci")
@@ -74,6 +80,36 @@ class FullDiskTest {
             assertThat(count(connection)).isEqualTo(acknowledged);
             insert(insert, acknowledged);
             assertThat(count(connection)).isEqualTo(acknowledged + 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMigrationIsWholeOrAbsent(boolean isDecided) throws Exception {
+        String url = "jdbc:partita:file:" + device.resolve("store") + "?edition=2&scanPolicy=allow";
+        try (Client client = new Client(url).script("""
+        CREATE TABLE items (id INT PRIMARY KEY)
+        INSERT INTO items SELECT n FROM generate_series(1, 3000) g (n)
+        BEGIN
+        ALTER TABLE items ADD COLUMN text TEXT
+        UPDATE items SET text = REPEAT('x', 1500)""")) {
+            client.statement().unwrap(PartitaStatement.class).setProgressListener((stage, done, total) -> {
+                if (stage.equals(isDecided ? "committing" : "preparing the commit")) {
+                    assertThatIOException()
+                            .isThrownBy(() -> Files.write(device.resolve("ballast"), new byte[24 << 20]));
+                }
+            });
+            if (isDecided) {
+                assertThat(client.script("COMMIT").statement().getWarnings().getMessage())
+                        .contains("is committed");
+            } else {
+                assertThatThrownBy(() -> client.run("COMMIT")).hasFieldOrPropertyWithValue("SQLState", "53100");
+            }
+        }
+        assertThat(run("mount", "-o", "remount,size=128m", device.toString())).isTrue();
+        try (Client client = new Client(url)
+                .script("DELETE FROM items WHERE id = 1\nALTER TABLE items ADD COLUMN IF NOT EXISTS text TEXT")) {
+            assertThat(client.run("SELECT COUNT(text) FROM items")).containsExactly(isDecided ? "2999" : "0");
         }
     }
 

@@ -1,7 +1,9 @@
 package io.partita.tck.sql.estimates;
 
 import io.partita.jdbc.ConsumedUnits;
+import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.PartitaStatement;
+import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -51,6 +53,13 @@ public final class Client implements AutoCloseable {
             }
         }
         return values;
+    }
+
+    /** The dump of all tables, without its comments. */
+    public String dump() throws SQLException {
+        StringWriter script = new StringWriter();
+        connection.unwrap(PartitaConnection.class).dump(script, true, (stage, done, total) -> {});
+        return script.toString().replaceAll("(?m)^--.*", "");
     }
 
     /** What the lines of EXPLAIN with this name say. */

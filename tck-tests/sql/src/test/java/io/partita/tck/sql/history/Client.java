@@ -68,8 +68,15 @@ final class Client implements AutoCloseable {
         SessionOptions options = SessionOptions.DEFAULT.withEdition(2);
         LocalTransaction transaction = new LocalSession(engine).begin(Isolation.READ_COMMITTED);
         try {
-            statements.forEach(sql ->
-                    transaction.execute(transaction.engine().prepare(sql, options), List.of(), Execution.of(options)));
+            for (String sql : statements) {
+                if (sql.startsWith("SAVEPOINT")) {
+                    transaction.save(0);
+                } else if (sql.startsWith("ROLLBACK TO")) {
+                    transaction.restore(0);
+                } else {
+                    transaction.execute(transaction.engine().prepare(sql, options), List.of(), Execution.of(options));
+                }
+            }
             transaction.commitWithoutToken(options);
             return DONE;
         } catch (QueryException failure) {

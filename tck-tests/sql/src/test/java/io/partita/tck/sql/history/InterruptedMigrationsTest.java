@@ -3,14 +3,24 @@ package io.partita.tck.sql.history;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.api.request.Page;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
 import io.partita.tck.fixtures.Level;
+import io.partita.tck.fixtures.Seeds;
+import io.partita.tck.sql.migration.MigrationScript;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,69 +63,177 @@ class InterruptedMigrationsTest {
             "SELECT id FROM bids WHERE price = 1000",
             "SELECT MAX(new.price) FROM CHANGES(bids)");
 
+    private static final Behaviour HONEST = (request, service) -> service.apply(request);
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void leaveTheOldStateOrTheNew(boolean dies) throws IOException {
-        List<String> before = stateAfter(List.of());
-        List<String> after = stateAfter(MIGRATION);
-        assertThat(after).isNotEqualTo(before);
-        int step = 0;
-        while (interrupt(step, dies, before, after, (request, service) -> service.apply(request))) {
-            step += Level.pick(11, 1);
+        Trial trial = new Trial(SCHEMA, MIGRATION, SURVEY);
+        assertThat(trial.after).isEqualTo(trial.stateAfter(client -> client.prepare(MIGRATION)));
+        trial.interruptEvery(Level.pick(11, 1), step -> dies);
+    }
+
+    @Test
+    @Tag("extended")
+    void seededScriptsDoSoToo() throws IOException, SQLException {
+        List<String> survey = Stream.concat(MigrationScript.probes().stream(), MigrationScript.survey().stream())
+                .toList();
+        for (long seed : Seeds.several(Integer.getInteger("migration.seeds", 2)).toArray()) {
+            new Trial(MigrationScript.SCHEMA, MigrationScript.succeeding(seed), survey)
+                    .interruptEvery(1, step -> step % 3 > 0);
         }
-        assertThat(step).isGreaterThan(40);
+    }
+
+    @Test
+    @Tag("extended")
+    void aDraftThatOnlyCreatesCanBeRunAgain() throws IOException {
+        new Trial(
+                        List.of(),
+                        List.of(
+                                "CREATE TABLE lots (id INT PRIMARY KEY, name TEXT UNIQUE)",
+                                "INSERT INTO lots VALUES (1, 'a')"),
+                        List.of(
+                                "SELECT * FROM lots",
+                                "SELECT table_name FROM information_schema.tables WHERE table_name = 'lots'"))
+                .interruptEvery(1, step -> true);
+    }
+
+    @Test
+    void whatWasRolledBackReachesNoSdkAndNoRestore() throws IOException {
+        try (World world = new World(World.Kind.SERVER)) {
+            Client owner = world.client(Duration.ZERO);
+            Client other = world.client(Duration.ZERO);
+            other.prepare(List.of(
+                    "CREATE TABLE bids (id INT PRIMARY KEY, price INT) WITH (pitr = true)",
+                    "INSERT INTO bids VALUES (1, 10)"));
+            Page items = scan(world, "bids");
+            List<String> copies = new ArrayList<>();
+            List<Page> seen = new ArrayList<>();
+            Behaviour refusingTheVerdict = (request, service) -> {
+                if (request.body().contains("emptied")) {
+                    return Answer.error(400, "AccessDeniedException");
+                }
+                Answer answer = service.apply(request);
+                if (request.is("AlterSchema")) {
+                    seen.add(scan(world, "bids"));
+                    copies.add("copy" + copies.size());
+                    world.store().backups().restore(RestoreRequest.at("bids", null, copies.get(copies.size() - 1)));
+                }
+                return answer;
+            };
+            assertThat(world.behind(
+                            refusingTheVerdict,
+                            () -> owner.migrate(List.of(
+                                    "UPDATE bids SET price = 0",
+                                    "ALTER TABLE bids RENAME COLUMN price TO cents",
+                                    "ALTER TABLE bids ADD z INT"))))
+                    .isNotEqualTo(Client.DONE);
+            assertThat(seen).hasSizeGreaterThan(3).allMatch(page -> page.items().equals(items.items()));
+            for (String copy : copies) {
+                other.prepare(List.of("INSERT INTO " + copy + " VALUES (2, 20)"));
+                assertThat(other.run("SELECT * FROM " + copy + " ORDER BY id"))
+                        .as(copy)
+                        .isEqualTo("id=1 price=10; id=2 price=20");
+            }
+        }
+    }
+
+    private static Page scan(World world, String table) {
+        return world.store().scan(new ScanRequest(table, null, 0, 1, ReadOptions.DEFAULT));
     }
 
     @Test
     void aPlantedHalfCommitIsFound() throws IOException {
-        List<String> before = stateAfter(List.of());
-        List<String> after = stateAfter(MIGRATION);
+        Trial trial = new Trial(SCHEMA, MIGRATION, SURVEY);
         Behaviour keepingTables = (request, service) ->
                 request.is("DeleteTable") ? Answer.error(400, "ResourceNotFoundException") : service.apply(request);
-        assertThatThrownBy(() -> interrupt(Integer.MAX_VALUE, false, before, after, keepingTables))
+        assertThatThrownBy(() -> trial.interrupt(Integer.MAX_VALUE, false, keepingTables))
                 .isInstanceOf(AssertionError.class);
     }
 
-    /** The statements run one by one, without a draft. */
-    private static List<String> stateAfter(List<String> statements) throws IOException {
-        try (World world = new World(World.Kind.SERVER)) {
-            Client client = world.client(Duration.ZERO);
-            client.prepare(SCHEMA);
-            client.prepare(statements);
-            return survey(client);
+    private static final class Trial {
+        private final List<String> schema;
+        private final List<String> migration;
+        private final List<String> survey;
+        private final List<String> before;
+        private final List<String> after;
+
+        Trial(List<String> schema, List<String> migration, List<String> survey) throws IOException {
+            this.schema = schema;
+            this.migration = migration;
+            this.survey = survey;
+            this.before = stateAfter(client -> {});
+            this.after = stateAfter(client -> assertThat(client.migrate(migration))
+                    .as(client.lastMessage())
+                    .isEqualTo(Client.DONE));
+            assertThat(after).isNotEqualTo(before);
         }
-    }
 
-    private static List<String> survey(Client client) {
-        return SURVEY.stream().map(client::run).toList();
-    }
+        List<String> stateAfter(Consumer<Client> work) throws IOException {
+            try (World world = new World(World.Kind.SERVER)) {
+                Client client = world.client(Duration.ZERO);
+                client.prepare(schema);
+                work.accept(client);
+                return survey(client);
+            }
+        }
 
-    /** A client that does not die goes on after the other one has taken over. Returns false if there are fewer steps. */
-    private static boolean interrupt(int step, boolean dies, List<String> before, List<String> after, Behaviour server)
-            throws IOException {
-        try (World world = new World(World.Kind.SERVER)) {
-            Client owner = world.client(Duration.ZERO);
-            Client other = world.client(Duration.ZERO);
-            other.prepare(SCHEMA);
-            AtomicBoolean isDead = new AtomicBoolean();
-            List<List<String>> meanwhile = new ArrayList<>();
-            Interruption stop = new Interruption(
-                    World.Kind.SERVER, step, dies ? () -> isDead.set(true) : () -> meanwhile.add(survey(other)));
-            // Locks end with the connection of a process, and do not follow the virtual clock.
-            Behaviour gateway = (request, service) -> request.operation().contains("Lock")
-                    ? service.apply(request)
-                    : stop.answer(
-                            request,
-                            passed -> isDead.get()
-                                    ? Answer.error(400, "AccessDeniedException")
-                                    : server.answer(passed, service));
-            String outcome = world.behind(gateway, () -> owner.migrate(MIGRATION));
-            List<String> state = survey(other);
-            String place = "step " + step + ", " + stop.place() + ": " + outcome + " " + owner.lastMessage();
-            assertThat(meanwhile).as(place).isSubsetOf(List.of(before, state));
-            assertThat(state).as(place).isEqualTo(outcome.equals(Client.DONE) ? after : before);
-            assertThat(world.tables()).as(place).noneMatch(table -> table.matches("partita_(next|former|journal)_.*"));
-            return stop.place() != null;
+        private List<String> survey(Client client) {
+            return survey.stream().map(client::run).toList();
+        }
+
+        void interruptEvery(int stride, IntPredicate dies) throws IOException {
+            int step = 0;
+            while (interrupt(step, dies.test(step), HONEST)) {
+                step += stride;
+            }
+            assertThat(step).isGreaterThan(20);
+        }
+
+        /** A client that does not die goes on after the other one has taken over. Returns false if there are fewer steps. */
+        boolean interrupt(int step, boolean dies, Behaviour server) throws IOException {
+            try (World world = new World(World.Kind.SERVER)) {
+                Client owner = world.client(Duration.ZERO);
+                Client other = world.client(Duration.ZERO);
+                other.prepare(schema);
+                AtomicBoolean isDead = new AtomicBoolean();
+                List<List<String>> meanwhile = new ArrayList<>();
+                Interruption stop = new Interruption(
+                        World.Kind.SERVER, step, dies ? () -> isDead.set(true) : () -> meanwhile.add(survey(other)));
+                // Locks end with the connection of a process, and do not follow the virtual clock.
+                Behaviour gateway = (request, service) -> request.operation().contains("Lock")
+                        ? service.apply(request)
+                        : stop.answer(
+                                request,
+                                passed -> isDead.get()
+                                        ? Answer.error(400, "AccessDeniedException")
+                                        : server.answer(passed, service));
+                String outcome = world.behind(gateway, () -> owner.migrate(migration));
+                List<String> state = survey(other);
+                String place =
+                        migration + " step " + step + ", " + stop.place() + ": " + outcome + " " + owner.lastMessage();
+                assertThat(meanwhile).as(place).isSubsetOf(List.of(before, state));
+                assertThat(state).as(place).isEqualTo(outcome.equals(Client.DONE) ? after : before);
+                for (String table : staged(world)) {
+                    assertThat(scan(world, table).items()).as(place).isEmpty();
+                }
+                if (!staged(world).isEmpty()) {
+                    // One later commit notes the silence of an empty table, and another drops it.
+                    assertThat(other.migrate(migration))
+                            .as(place + " " + other.lastMessage())
+                            .isEqualTo(Client.DONE);
+                    world.pass(Duration.ofMinutes(1));
+                    other.migrate(List.of("CREATE TABLE later (id INT PRIMARY KEY)"));
+                    assertThat(staged(world)).as(place).isEmpty();
+                }
+                return stop.place() != null;
+            }
+        }
+
+        private static List<String> staged(World world) {
+            return world.tables().stream()
+                    .filter(table -> table.matches("partita_(next|former|journal)_.*"))
+                    .toList();
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.sql.estimates.Client;
-import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -13,12 +13,16 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Definitions and large writes within transactions of edition 2, beside another client. */
 @Timeout(120)
@@ -51,12 +55,7 @@ class DraftsTest {
     }
 
     private String dump() throws SQLException {
-        StringWriter script = new StringWriter();
-        other.statement()
-                .getConnection()
-                .unwrap(PartitaConnection.class)
-                .dump(script, true, (stage, done, total) -> {});
-        return script.toString().replaceAll("(?im)^(--|.*(setval|restart)).*", "");
+        return other.dump().replaceAll("(?im)^.*(setval|restart).*", "");
     }
 
     @ParameterizedTest
@@ -166,5 +165,67 @@ class DraftsTest {
             insert.executeUpdate();
         }
         assertThat(other.run("SELECT COUNT(*) FROM fresh")).containsExactly("3001");
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource(delimiter = '|', textBlock = """
+        ON DELETE CASCADE | DELETE FROM bids WHERE id = 1 | SELECT COUNT(*) FROM kids | 0
+        ON DELETE SET NULL | DELETE FROM bids | SELECT COUNT(*) - COUNT(bid) FROM kids | 4500
+        ON UPDATE CASCADE | UPDATE bids SET id = 3 WHERE id = 1 | SELECT SUM(bid) FROM kids | 13500
+        DEFERRABLE INITIALLY DEFERRED | UPDATE kids SET bid = 9 WHERE id < 999; INSERT INTO bids (id) VALUES (9) | SELECT MAX(bid) FROM kids | 9
+        NOT DEFERRABLE | WITH gone AS (DELETE FROM kids RETURNING id) INSERT INTO docs (pk, sk) SELECT 'k', id FROM gone | SELECT COUNT(*) FROM docs | 4501
+        """)
+    void aLargeStatementKeepsItsForeignKeysAsAWhole(String key, String script, String query, String result)
+            throws SQLException {
+        other.run("CREATE TABLE kids (id INT PRIMARY KEY, bid INT REFERENCES bids " + key + ")");
+        other.run("INSERT INTO kids SELECT n, 1 FROM generate_series(1, 4500) g (n)");
+        migrator.script("BEGIN\n" + script.replace("; ", "\n"));
+        assertThat(other.run("SELECT SUM(bid) FROM kids")).containsExactly("4500");
+        migrator.run("COMMIT");
+        assertThat(other.run(query)).containsExactly(result);
+    }
+
+    @Test
+    @Tag("ci")
+    void aRowMayReferToOneOfALaterPart() throws SQLException {
+        migrator.run("CREATE TABLE staff (id INT PRIMARY KEY, boss INT REFERENCES staff)");
+        String insert =
+                "INSERT INTO staff SELECT n, CASE WHEN MOD(n, 9) = 0 THEN %d END FROM generate_series(1, 3000) g (n)";
+        migrator.run("BEGIN");
+        assertThatThrownBy(() -> migrator.run(insert.formatted(3_001)))
+                .hasFieldOrPropertyWithValue("SQLState", "23503");
+        migrator.script(insert.formatted(3_000) + "\nCOMMIT");
+        assertThatThrownBy(() -> migrator.run("DELETE FROM staff WHERE id > 9"))
+                .hasFieldOrPropertyWithValue("SQLState", "23503");
+        assertThatThrownBy(() -> migrator.script(
+                        "BEGIN\nWITH gone AS (DELETE FROM staff RETURNING id) SELECT COUNT(*) FROM staff"))
+                .hasFieldOrPropertyWithValue("SQLState", "54P04");
+        assertThat(migrator.script("ROLLBACK").statement().executeUpdate("DELETE FROM staff"))
+                .isEqualTo(3_000);
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @ValueSource(strings = {"rows written", "preparing the commit"})
+    void aCancelLeavesTheOldState(String fatal) throws SQLException {
+        String before = dump();
+        once(fatal, () -> migrator.statement().cancel());
+        assertThatThrownBy(
+                        () -> migrator.script(
+                                "BEGIN\nALTER TABLE docs ADD z INT\nINSERT INTO docs (pk, sk) SELECT 'k', n FROM generate_series(1, 20000) g (n)\nCOMMIT"))
+                .hasFieldOrPropertyWithValue("SQLState", "57014");
+        migrator.run("ROLLBACK");
+        assertThat(dump()).isEqualTo(before);
+    }
+
+    /** Acts when the migrator first reports a stage. */
+    private void once(String awaited, ThrowingCallable action) throws SQLException {
+        AtomicBoolean isDone = new AtomicBoolean();
+        migrator.statement().unwrap(PartitaStatement.class).setProgressListener((stage, done, total) -> {
+            if (stage.equals(awaited) && !isDone.getAndSet(true)) {
+                assertThatCode(action).doesNotThrowAnyException();
+            }
+        });
     }
 }

@@ -38,7 +38,9 @@ class ImplicitCommitsTest {
     void inASession() throws SQLException {
         ServerHome home = new ServerHome();
         try {
-            check(home.open() + "?execution=server");
+            String url = home.open() + "?execution=server";
+            check(url);
+            checkLocks(url + "&dialect=postgresql&tablePrefix=locked_");
         } finally {
             home.close();
         }
@@ -103,6 +105,37 @@ class ImplicitCommitsTest {
             assertThat(client.script("RELEASE first").run("SHOW transaction_isolation"))
                     .containsExactly("serializable");
             assertThat(client.run("SELECT id FROM bids")).containsExactly("2");
+        }
+    }
+
+    @Test
+    void aBlockKeepsItsExplicitLocks() throws SQLException {
+        checkLocks(embedded("postgresql"));
+    }
+
+    private static void checkLocks(String url) throws SQLException {
+        String attempt = "SELECT CAST(pg_try_advisory_xact_lock(7) AS INT)";
+        try (Client client = new Client(url + "&lockTimeout=600").script(SCHEMA);
+                Client other = new Client(url + "&lockTimeout=0")) {
+            client.statement().getConnection().setAutoCommit(false);
+            for (String end : List.of(
+                    "ROLLBACK", "COMMIT", "ALTER TABLE bids RENAME TO gone\nDROP TABLE gone\n" + SCHEMA + "\nCOMMIT")) {
+                client.script("""
+       SELECT pg_advisory_xact_lock(7)
+       LOCK TABLE bids
+       SELECT * FROM bids WHERE id = 1 FOR UPDATE
+       UPDATE bids SET price = 1
+       ALTER TABLE bids ADD z INT DEFAULT 1
+       CREATE INDEX by_two ON bids (price, z, id)
+       ALTER TABLE bids DROP COLUMN z""");
+                assertThat(other.run(attempt)).containsExactly("0");
+                assertThatThrownBy(() -> other.run("UPDATE bids SET price = 2"))
+                        .hasFieldOrPropertyWithValue("SQLState", "55P03");
+                client.script(end + "\nSELECT id FROM bids");
+                assertThat(other.script("UPDATE bids SET price = 2").run(attempt))
+                        .containsExactly("1");
+            }
+            client.script("LOCK TABLE bids\nDROP TABLE bids\nCOMMIT");
         }
     }
 }

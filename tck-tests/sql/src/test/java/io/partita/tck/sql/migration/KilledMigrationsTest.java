@@ -2,14 +2,27 @@ package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.endpoint.Credentials;
+import io.partita.engine.api.endpoint.EndpointOptions;
+import io.partita.engine.api.request.ReadOptions;
+import io.partita.engine.api.request.ScanRequest;
+import io.partita.engine.remote.RemoteItemStoreProvider;
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.fixtures.ServingProcess;
 import io.partita.tck.sql.estimates.Client;
+import io.partita.tck.sql.traffic.CountingProxy;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -18,10 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kills a server, or all nodes of a cluster and so each leader, in each stage of a migration. The driver executes it, so that the stage is exact. */
+/** Kills a server or the nodes of a cluster during a migration. The driver executes it, so that the moment is exact. */
 @Tag("extended")
 @Timeout(900)
 class KilledMigrationsTest {
+    private static final String COMMITTED = "committed";
+
     private final List<ServingProcess> processes = new ArrayList<>();
 
     @TempDir
@@ -32,9 +47,7 @@ class KilledMigrationsTest {
         processes.forEach(ServingProcess::close);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void leaveTheOldStateUntilTheVerdict(int count) throws Exception {
+    private void install(int count) throws Exception {
         List<String> nodes = Stream.generate(() -> "127.0.0.1:" + FreePorts.consecutive(2))
                 .limit(count)
                 .toList();
@@ -56,6 +69,88 @@ class KilledMigrationsTest {
                                     "--join=" + String.join(",", nodes))));
         }
         start();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void seededScriptsLeaveTheOldStateOrTheNew(int count) throws Exception {
+        install(count);
+        URI endpoint = URI.create(processes.get(0).url().replace("jdbc:partita", "http"));
+        for (long seed : Seeds.several(Integer.getInteger("migration.seeds", 4)).toArray()) {
+            String script = "BEGIN\n" + String.join("\n", MigrationScript.succeeding(seed)) + "\nCOMMIT";
+            AtomicInteger steps = new AtomicInteger();
+            String before = prepare("whole" + seed);
+            assertThat(migrate(endpoint, "whole" + seed, script, steps::incrementAndGet))
+                    .isEqualTo(COMMITTED);
+            String after = state("whole" + seed);
+
+            // Each node leads some replica sets. The last two thirds of the steps include the commit.
+            ServingProcess victim = processes.get(Math.floorMod(seed, count));
+            steps.addAndGet(-1 - new SplittableRandom(seed).nextInt(2 * steps.get() / 3));
+            prepare("killed" + seed);
+            String outcome = migrate(endpoint, "killed" + seed, script, () -> {
+                if (steps.decrementAndGet() == 0) {
+                    victim.close();
+                }
+            });
+            victim.close();
+            victim.start("-XX:TieredStopAtLevel=1").awaitReady();
+            assertThat(state("killed" + seed))
+                    .as("seed " + seed + ", " + outcome)
+                    .isIn(
+                            outcome.equals(COMMITTED)
+                                    ? List.of(after)
+                                    : outcome.equals("08007") ? List.of(before, after) : List.of(before));
+            System.out.println("OUT " + outcome + " " + steps);
+        }
+        try (ItemStore store = new RemoteItemStoreProvider()
+                .open(new StoreLocation.Endpoint(
+                        List.of(endpoint), EndpointOptions.DEFAULT.withCredentials(new Credentials.Anonymous())))) {
+            assertThat(store.listTables())
+                    .filteredOn(table -> table.matches(".*partita_(next|former|journal)_.*"))
+                    .allMatch(table -> store.scan(new ScanRequest(table, null, 0, 1, ReadOptions.DEFAULT))
+                                    .count()
+                            == 0);
+        }
+    }
+
+    private static Client connect(String url, String prefix) throws SQLException {
+        return new Client(
+                url + "?edition=2&execution=driver&findRouters=false&lockTimeout=120&tablePrefix=" + prefix + "_");
+    }
+
+    private String prepare(String prefix) throws SQLException {
+        try (Client client = connect(processes.get(0).url(), prefix)) {
+            client.script(String.join("\n", MigrationScript.SCHEMA));
+        }
+        return state(prefix);
+    }
+
+    private String state(String prefix) throws SQLException {
+        try (Client client = connect(processes.get(0).url(), prefix)) {
+            return MigrationScript.probes().stream()
+                            .map(sql -> MigrationScript.result(client, sql))
+                            .toList()
+                    + client.dump();
+        }
+    }
+
+    /** Returns {@link #COMMITTED} or an SQLSTATE. */
+    private static String migrate(URI endpoint, String prefix, String script, Runnable onStep) throws IOException {
+        try (CountingProxy proxy = new CountingProxy(endpoint);
+                Client client = connect("jdbc:partita://127.0.0.1:" + proxy.port(), prefix)) {
+            proxy.onStep(onStep);
+            client.script(script);
+            return COMMITTED;
+        } catch (SQLException failure) {
+            return failure.getSQLState();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void killingAllLeavesTheOldStateUntilTheVerdict(int count) throws Exception {
+        install(count);
         String url = processes.get(0).url() + "?dialect=postgresql&edition=2&execution=driver&lockTimeout=120";
         try (Client client = new Client(url)) {
             client.script(

@@ -1,13 +1,16 @@
 package io.partita.tck.sql.migration;
 
+import io.partita.tck.sql.estimates.Client;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.UUID;
 
 /** Draws definitions, writes and queries on a few names. Many of them fail, because the draw does not know what exists. */
-final class MigrationScript {
+public final class MigrationScript {
     static final List<String> TABLES = List.of("one", "two", "three");
-    static final List<String> SCHEMA = List.of(
+    public static final List<String> SCHEMA = List.of(
             "CREATE TABLE one (id INT PRIMARY KEY, a INT, b INT, s TEXT UNIQUE)",
             "CREATE TABLE two (id INT PRIMARY KEY, a INT, c INT, s TEXT)",
             "CREATE INDEX by_a ON two (a)",
@@ -70,8 +73,42 @@ final class MigrationScript {
         this.random = random;
     }
 
+    /** The statements of a seed that succeed in one transaction on {@link #SCHEMA}, with a rollback to a savepoint among them. */
+    public static List<String> succeeding(long seed) throws SQLException {
+        MigrationScript script = new MigrationScript(new Random(seed));
+        List<String> kept = new ArrayList<>();
+        try (Client client = new Client("jdbc:partita:mem:" + UUID.randomUUID() + "?edition=2")
+                .script(String.join("\n", SCHEMA) + "\nBEGIN")) {
+            while (kept.size() < 16) {
+                String sql = kept.size() == 5
+                        ? "SAVEPOINT earlier"
+                        : kept.size() == 8 ? "ROLLBACK TO earlier" : script.next();
+                if (!sql.startsWith("SELECT") && !result(client, sql).startsWith("!")) {
+                    kept.add(sql);
+                }
+            }
+        }
+        return kept;
+    }
+
+    /** The first column of the rows, or an SQLSTATE after an exclamation mark. */
+    static String result(Client client, String sql) {
+        try {
+            return client.run(sql).toString();
+        } catch (SQLException failure) {
+            return "!" + failure.getSQLState();
+        }
+    }
+
+    /** Writes that change nothing, and meet whatever holds a table. */
+    public static List<String> probes() {
+        return TABLES.stream()
+                .map(table -> "DELETE FROM " + table + " WHERE id = 0")
+                .toList();
+    }
+
     /** Queries whose results show the whole state. */
-    static List<String> survey() {
+    public static List<String> survey() {
         List<String> queries = new ArrayList<>(
                 List.of(
                         "SELECT * FROM shown",

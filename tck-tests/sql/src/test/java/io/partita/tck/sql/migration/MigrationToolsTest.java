@@ -3,16 +3,16 @@ package io.partita.tck.sql.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.partita.jdbc.PartitaConnection;
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;
 import io.partita.tck.sql.estimates.Client;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -46,6 +46,9 @@ class MigrationToolsTest {
     DROP TABLE junk;
     ALTER TABLE offers ADD CONSTRAINT modest CHECK (cents < LIMIT);
     """;
+
+    private static final String ROWS =
+            "SELECT STRING_AGG(n.id || body || cents, ' ' ORDER BY n.id) FROM offers o JOIN notes n ON bid = o.id";
 
     @TempDir
     private Path folder;
@@ -90,9 +93,7 @@ class MigrationToolsTest {
             migrate(tool, url);
             rival.get();
             try (Client client = new Client(own)) {
-                assertThat(client.run(
-                                "SELECT n.id || body || cents FROM offers o JOIN notes n ON bid = o.id ORDER BY 1"))
-                        .containsExactly("1a500", "2b2000");
+                assertThat(client.run(ROWS)).containsExactly(rowsOfPostgreSql()).containsExactly("1a500 2b2000");
             }
         }
     }
@@ -139,10 +140,19 @@ class MigrationToolsTest {
     }
 
     private static String dump(String url) throws SQLException {
-        try (Connection connection = DriverManager.getConnection(url)) {
-            StringWriter script = new StringWriter();
-            connection.unwrap(PartitaConnection.class).dump(script, true, (stage, done, total) -> {});
-            return script.toString().replaceAll("(?m)^--.*", "");
+        try (Client client = new Client(url)) {
+            return client.dump();
+        }
+    }
+
+    private static String rowsOfPostgreSql() throws Exception {
+        try (PostgreSqlServer server = PostgreSqlServer.start();
+                Connection connection = server.connect("");
+                Statement statement = connection.createStatement()) {
+            statement.execute(FIRST + SECOND.replace("LIMIT", "999999"));
+            ResultSet rows = statement.executeQuery(ROWS);
+            rows.next();
+            return rows.getString(1);
         }
     }
 

@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Passes requests on to a server, and counts the bytes in the bodies of reads and writes and of their answers. */
-final class CountingProxy implements AutoCloseable {
+public final class CountingProxy implements AutoCloseable {
     private static final Set<String> OF_THE_CONNECTION =
             Set.of("connection", "content-length", "expect", "host", "upgrade");
     /** The driver also sends these in the background, at times of its own. */
@@ -33,15 +33,21 @@ final class CountingProxy implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final AtomicLong bytes = new AtomicLong();
     private final URI server;
+    private volatile Runnable step = () -> {};
 
-    CountingProxy(URI server) throws IOException {
+    public CountingProxy(URI server) throws IOException {
         this.server = server;
         proxy.createContext("/", this::passOn);
         proxy.setExecutor(threads);
         proxy.start();
     }
 
-    int port() {
+    /** Sets what happens before each request that it counts, and again before its answer. */
+    public void onStep(Runnable action) {
+        step = action;
+    }
+
+    public int port() {
         return proxy.getAddress().getPort();
     }
 
@@ -57,10 +63,15 @@ final class CountingProxy implements AutoCloseable {
                             server.resolve(exchange.getRequestURI().getPath()))
                     .method(exchange.getRequestMethod(), HttpRequest.BodyPublishers.ofByteArray(body));
             copy(exchange.getRequestHeaders(), request::header);
-            HttpResponse<byte[]> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-            if (!UNCOUNTED
+            boolean isCounted = !UNCOUNTED
                     .matcher(Objects.toString(exchange.getRequestHeaders().getFirst("X-Amz-Target"), ""))
-                    .matches()) {
+                    .matches();
+            if (isCounted) {
+                step.run();
+            }
+            HttpResponse<byte[]> answer = client.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+            if (isCounted) {
+                step.run();
                 bytes.addAndGet((long) body.length + answer.body().length);
             }
             copy(answer.headers().map(), exchange.getResponseHeaders()::add);

@@ -1,0 +1,145 @@
+package io.partita.planner.execute.write.constraint;
+
+import io.partita.engine.api.expression.KeyCondition;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.parser.syntax.ConstraintClause.Action;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.write.transaction.CurrentItems;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the children and the parent of a row, and checks one foreign key for it.
+ *
+ * @param write differs from that of other transactions
+ */
+record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
+    /** A row of the child or of the parent of a foreign key. */
+    record Found(Reference reference, Item row) {}
+
+    /** Whether a foreign key refers to a table. A delete then waits for new children before it holds up the writers of its row. */
+    static boolean hasChildren(SqlTable table) {
+        return !table.rules().referrers().isEmpty()
+                || table.rules().all(ForeignKey.class).stream()
+                        .anyMatch(key -> key.parent().equals(table.name()));
+    }
+
+    /** Passes on the children of a parent. The commit fails if another transaction adds one after the stamp was read, which is first. */
+    void forEachChild(Reference reference, Item parent, Predicate<ItemId> visitor) {
+        boolean cascades = reference.key().onDelete() == Action.CASCADE && hasChildren(reference.child());
+        forEachCandidate(reference, parent, id -> {
+            items.lock(id, cascades ? LockMode.FOR_UPDATE : LockMode.FOR_NO_KEY_UPDATE);
+            return !reference.refersTo(items.read(id), parent, arguments) || visitor.test(id);
+        });
+    }
+
+    /** The same for the rows that may be its children, which it neither locks nor keeps. */
+    void forEachCandidate(Reference reference, Item parent, Predicate<ItemId> visitor) {
+        reference
+                .valuesOfParent(parent, arguments)
+                .forEach(values -> forEachKey(
+                        reference,
+                        parent,
+                        values,
+                        key -> visitor.test(new ItemId(reference.child().name(), key))));
+    }
+
+    private void forEachKey(
+            Reference reference, Item parent, List<@Nullable AttributeValue> values, Predicate<PrimaryKey> visitor) {
+        SqlTable child = reference.child();
+        ItemId stamp = Guards.of(child).guard(reference.key(), values);
+        items.depend(stamp, Guards.IDENTITY);
+        if (reference.key().hasLinks()) {
+            items.forEach(stamp.table(), Guards.KEY, Guards.links(stamp), link -> visitor.test(Guards.row(link)));
+            return;
+        }
+        KeyCondition range = reference.childRange(parent);
+        if (range != null) {
+            items.forEach(
+                    child.name(),
+                    child.definition().key(),
+                    range,
+                    row -> visitor.test(KeyValues.of(child.definition().key(), row)));
+        }
+    }
+
+    /** A check that passes now needs no second run: a later statement that breaks the key makes a check of its own. */
+    void checkOrDefer(Found found, BiConsumer<ReferenceChecks, Found> check) {
+        try {
+            check.accept(this, found);
+        } catch (QueryException failure) {
+            // The later check keeps neither these items nor the time-out of the statement.
+            Arguments lasting = new Arguments(List.of(), arguments.now(), arguments.timeZone());
+            long sameWrite = write;
+            if (failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                    || !items.defer(
+                            found.reference().key(),
+                            found.row(),
+                            later -> check.accept(new ReferenceChecks(later, lasting, sameWrite), found))) {
+                throw failure;
+            }
+        }
+    }
+
+    void checkChildless(Found lost) {
+        Reference reference = lost.reference();
+        if (reference.findParent(reference.asChild(lost.row()), items::read, arguments) == null) {
+            forEachChild(reference, lost.row(), child -> {
+                throw ConstraintErrors.stillReferenced(reference, lost.row());
+            });
+            removeStamps(reference, lost.row());
+        }
+    }
+
+    void removeStamps(Reference reference, Item parent) {
+        reference
+                .valuesOfParent(parent, arguments)
+                .forEach(values ->
+                        items.write(Guards.delete(Guards.of(reference.child()).guard(reference.key(), values))));
+    }
+
+    void checkParent(Found found) {
+        Reference reference = found.reference();
+        SqlTable child = reference.child();
+        List<@Nullable AttributeValue> values = reference.valuesOfChild(found.row());
+        if (!values.equals(reference.valuesOfChild(items.read(
+                new ItemId(child.name(), KeyValues.of(child.definition().key(), found.row())))))) {
+            return;
+        }
+        SqlTable table = reference.parent();
+        Item parent = items.findLocked(
+                reader -> reference.findParent(found.row(), reader, arguments),
+                row -> row == null
+                        ? List.of()
+                        : List.of(new Lock(
+                                table.name(), KeyValues.of(table.definition().key(), row), LockMode.FOR_KEY_SHARE)));
+        if (parent == null) {
+            throw ConstraintErrors.orphan(reference, found.row());
+        }
+
+        items.require(
+                new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
+                reference.unchanged(parent),
+                table.guard(WriteOptions.DEFAULT).schemaVersion(),
+                () -> ConstraintErrors.orphan(reference, found.row()));
+        stamp(reference, values);
+    }
+
+    void stamp(Reference reference, List<@Nullable AttributeValue> values) {
+        items.write(Guards.put(
+                Guards.of(reference.child()).guard(reference.key(), values), null, write, WriteOptions.DEFAULT));
+    }
+}
