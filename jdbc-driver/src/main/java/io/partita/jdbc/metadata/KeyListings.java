@@ -2,11 +2,13 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
+import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
@@ -42,12 +44,21 @@ public final class KeyListings {
 
     public Listing primaryKeys(@Nullable String tableName) {
         List<@Nullable Object[]> rows = new ArrayList<>();
-        tables.apply(tableName).ifPresent(table -> {
-            List<String> key = table.primaryKey();
-            for (int i = 0; i < key.size(); i++) {
-                rows.add(new @Nullable Object[] {null, null, table.name(), key.get(i), i + 1, keyName(table)});
-            }
-        });
+        SqlTable table = tables.apply(tableName).orElse(null);
+        View view = table == null && tableName != null ? catalog.views().get(tableName) : null;
+        List<String> key = table != null
+                ? table.primaryKey()
+                : view == null ? List.of() : ViewDefinitionBinder.primaryKey(view, catalog);
+        for (int i = 0; i < key.size(); i++) {
+            rows.add(new @Nullable Object[] {
+                null,
+                null,
+                table == null ? tableName : table.name(),
+                key.get(i),
+                i + 1,
+                table == null ? tableName + "_pkey" : keyName(table)
+            });
+        }
         rows.sort(Comparator.comparing(row -> String.valueOf(row[3])));
         return Listing.of(ListingColumns.PRIMARY_KEYS, rows);
     }

@@ -194,6 +194,8 @@ final class StatementBuilder {
             return new Statement.ShowReport(Statement.TableReport.NODES, table, position);
         } else if (context.STATISTICS() != null) {
             return new Statement.ShowReport(Statement.TableReport.STATISTICS, table, position);
+        } else if (context.ENTITIES() != null) {
+            return new Statement.ShowReport(Statement.TableReport.ENTITIES, table, position);
         } else if (context.SCALING() != null) {
             return new Statement.ShowReport(Statement.TableReport.SCALING, table, position);
         }

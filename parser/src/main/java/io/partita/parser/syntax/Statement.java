@@ -728,7 +728,8 @@ public sealed interface Statement extends Node {
         STATISTICS,
         REPLICAS,
         PARTITIONS,
-        NODES
+        NODES,
+        ENTITIES
     }
 
     /** {@code BACKUP TABLE t AS 'name'}, or without a table {@code BACKUP DATABASE}. */

@@ -240,6 +240,23 @@ public final class ViewDefinitionBinder {
                 .toList();
     }
 
+    /** The columns of which a view makes the primary keys of its items; none if it is no entity, or cannot be read. */
+    public static List<String> primaryKey(View view, SqlCatalog catalog) {
+        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        try {
+            if (new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of())
+                            instanceof BoundView.OfItems items
+                    && items.entity() != null) {
+                return items.isOpen()
+                        ? items.query().table().primaryKey()
+                        : items.entity().primaryKey(items.outputs().byLabel());
+            }
+        } catch (QueryException unreadable) {
+            CallLimit.current().check();
+        }
+        return List.of();
+    }
+
     private static Column asDeclared(ColumnDescription column, SqlCatalog catalog) {
         return Optional.ofNullable(column.attribute() == null ? null : column.table())
                 .flatMap(table -> catalog.table(table).column(column.attribute()))

@@ -35,6 +35,7 @@ import io.partita.planner.execute.schema.ShortNames;
 import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.execute.schema.change.TableChanges;
 import io.partita.planner.execute.schema.restore.TableAdoption;
+import io.partita.planner.execute.write.EntityItems;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.QueriedItems;
 import io.partita.planner.execute.write.ReturnedRows;
@@ -568,7 +569,10 @@ public final class PlanExecutor {
         Function<Plan.Reading, RowCursor> rows =
                 query -> shared == null ? allRows(query, own) : QueryOpener.openAll(query, catalog, own.in(shared));
         if (write instanceof WritePlan.EachFound found) {
-            return new QueriedItems(rows.apply(found.query()), found.attributes());
+            RowSource items = new QueriedItems(rows.apply(found.query()), found.attributes());
+            return found.table().entity() == null
+                    ? items
+                    : new EntityItems(items, found.table().entity(), context.arguments());
         }
         return write instanceof WritePlan.PutEach put
                 ? new QueriedItems(rows.apply(put.query()), put.attributes())

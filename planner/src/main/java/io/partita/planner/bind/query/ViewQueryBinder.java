@@ -1,5 +1,6 @@
 package io.partita.planner.bind.query;
 
+import io.partita.engine.api.item.Item;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Select;
@@ -9,11 +10,16 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.InferredTypes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Binds the query that defines a view: as items of one table where it can, and else as a derived table. */
 public final class ViewQueryBinder {
@@ -33,13 +39,39 @@ public final class ViewQueryBinder {
                     && isPlain(queried.query())
                     && queried.query().conjuncts().stream().noneMatch(Scalar::isVolatile)) {
                 BoundQuery items = named(queried.query(), names, inner);
-                return new BoundView.OfItems(view, items.with(items.output(), ofView(view, items.columns())));
+                BoundView.OfItems plain = new BoundView.OfItems(view, items);
+                List<ColumnDescription> columns =
+                        plain.isOpen() || plain.entity() == null ? items.columns() : typedByOwnItems(items, inner);
+                return new BoundView.OfItems(view, items.with(items.output(), ofView(view, columns)));
             }
         }
         BoundRelation.Query rows = new RelationBinder(inner).open(query, null).renamed(names, inner);
         inner.views().derived().add(view);
         return new BoundView.OfRows(
                 new BoundRelation.Query(rows.relation(), ofView(view, rows.columns()), rows.star()));
+    }
+
+    /** Entities of one table may use one attribute for values of different types. */
+    private static List<ColumnDescription> typedByOwnItems(BoundQuery view, Binding binding) {
+        List<Item> sample = view.columns().stream().anyMatch(ColumnDescription::isSampled)
+                ? binding.catalog().samples().itemsOf(view.table())
+                : List.of();
+        Arguments arguments = Arguments.planning();
+        Map<String, SqlType> types = InferredTypes.of(
+                sample.stream().filter(item -> selects(view, item, arguments)).toList());
+        return view.columns().stream()
+                .map(column -> column.isSampled() && !sample.isEmpty()
+                        ? column.sampledAs(types.getOrDefault(column.attribute(), SqlType.ANY))
+                        : column)
+                .toList();
+    }
+
+    private static boolean selects(BoundQuery view, Item item, Arguments arguments) {
+        try {
+            return view.conjuncts().stream().allMatch(conjunct -> conjunct.isTrue(item, arguments));
+        } catch (QueryException ofAnotherEntity) {
+            return false;
+        }
     }
 
     private static List<ColumnDescription> ofView(String view, List<ColumnDescription> columns) {

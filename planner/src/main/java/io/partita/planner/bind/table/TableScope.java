@@ -14,6 +14,7 @@ import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
@@ -171,7 +172,7 @@ public final class TableScope implements Scope {
     }
 
     public String attribute(Identifier name, Use use) {
-        return names.use(table, name, use);
+        return table.entity() != null && Entity.isPiece(name.text()) ? name.text() : names.use(table, name, use);
     }
 
     /** The declared column of exactly this name. */
@@ -238,9 +239,12 @@ public final class TableScope implements Scope {
                     ? computed.at(nested.path().toString())
                     : computed;
         }
+        int ofView = view == null ? -1 : view.scalars().indexOf(scalar);
         return new ColumnDescription(
                         label,
-                        names.type(table, attribute),
+                        ofView >= 0 && view.columns().get(ofView).isSampled()
+                                ? view.columns().get(ofView).type()
+                                : names.type(table, attribute),
                         table.name(),
                         attribute,
                         column(attribute).isEmpty())

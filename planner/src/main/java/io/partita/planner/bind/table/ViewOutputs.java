@@ -8,7 +8,9 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,14 @@ public record ViewOutputs(String view, List<ColumnDescription> columns, List<Sca
             }
         }
         return OptionalInt.empty();
+    }
+
+    public Map<String, Scalar> byLabel() {
+        Map<String, Scalar> all = new LinkedHashMap<>();
+        for (int i = 0; i < columns.size(); i++) {
+            all.put(columns.get(i).label(), scalars.get(i));
+        }
+        return all;
     }
 
     /** All columns as a map. */

@@ -6,8 +6,10 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.table.ViewOutputs;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A view with all names of its definition resolved. */
@@ -25,6 +27,17 @@ public sealed interface BoundView {
     record OfItems(String name, BoundQuery query) implements BoundView {
         public boolean isOpen() {
             return query.output() instanceof BoundQuery.AllAttributes;
+        }
+
+        /** Returns null unless it states how keys are made. */
+        public @Nullable Entity entity() {
+            return query.table().isSqlTable() || query.index() != null
+                    ? null
+                    : Entity.of(
+                            name,
+                            query.table().definition(),
+                            query.conjuncts(),
+                            isOpen() ? Map.of() : outputs().byLabel());
         }
 
         /** The names of the view in a statement. */

@@ -20,6 +20,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.StoredForm;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
@@ -33,7 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table takes a new key for a row. */
+/** SET and REMOVE: paths that do not overlap, and what they become. Only a SQL table or an entity takes a new key for a row. */
 final class AssignmentBinder {
     private final Binding binding;
     private final SqlTable table;
@@ -42,10 +43,10 @@ final class AssignmentBinder {
     private final Scope scope;
     private final ColumnRules columns;
 
-    AssignmentBinder(Binding binding, TableScope targets, Scope scope) {
+    AssignmentBinder(Binding binding, SqlTable table, TableScope targets, Scope scope) {
         this.targets = targets;
         this.binding = binding;
-        this.table = targets.table();
+        this.table = table;
         this.expressions = new ExpressionBinder(binding, scope);
         this.scope = scope;
         this.columns = ColumnRules.of(table.description().definition());
@@ -73,6 +74,13 @@ final class AssignmentBinder {
     }
 
     private Path path(Expression.PathExpression expression, Use use) {
+        String carried = table.entity() == null || targets.view() == null
+                ? null
+                : table.entity().attributeOf(targets.resolve(expression, use));
+        if (carried != null && Entity.isPiece(carried)) {
+            return Path.of(carried);
+        }
+
         if ((scope instanceof ConflictScope && ConflictScope.isExcluded(expression))
                 || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
             throw BindingRefusals.invalid(
@@ -84,7 +92,7 @@ final class AssignmentBinder {
         Path path = attribute.path();
         expressions.warnOfSubscript(expression);
         if (table.definition().key().contains(path.attribute())
-                && !(table.isSqlTable() && use == Use.ASSIGNED && path.isTopLevel())) {
+                && !((table.isSqlTable() || table.entity() != null) && use == Use.ASSIGNED && path.isTopLevel())) {
             throw BindingRefusals.invalid(RefusalTexts.keyUpdated(path.attribute()), expression.position());
         }
 

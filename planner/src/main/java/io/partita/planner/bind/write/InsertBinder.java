@@ -191,7 +191,7 @@ public final class InsertBinder {
         boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
         ConflictScope names = new ConflictScope(scope, isOpaque ? Use.TESTED : Use.READ);
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
-        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(clause.assignments());
+        List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(clause.assignments());
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
         return new ConflictUpdate(assignments, predicate.guard(assignments));
     }
@@ -344,7 +344,7 @@ public final class InsertBinder {
     }
 
     private void checkComplete(List<InsertedColumn> columns, Position position) {
-        for (String key : table.primaryKey()) {
+        for (String key : table.givenKey()) {
             if (!defaults.fills(key)
                     && columns.stream().noneMatch(column -> column.name().equals(key))) {
                 QueryException refusal = new QueryException(QueryErrorCode.NULL_KEY, RefusalTexts.keyMissing(key));

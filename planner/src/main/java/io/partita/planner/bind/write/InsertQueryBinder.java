@@ -216,7 +216,7 @@ final class InsertQueryBinder {
     }
 
     private void checkComplete(List<String> attributes) {
-        for (String key : scope.table().primaryKey()) {
+        for (String key : put.table().givenKey()) {
             if (!attributes.contains(key) && !put.defaults().fills(key)) {
                 throw new QueryException(
                         QueryErrorCode.NULL_KEY,

@@ -39,7 +39,7 @@ public final class UpdateBinder {
 
     public BoundStatement bind() {
         BoundHints hints = new HintBinder(binding, scope).bind(update.hints());
-        List<Assignment> assignments = new AssignmentBinder(binding, scope, names).bind(update.clauses());
+        List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(update.clauses());
         WriteConditions conditions = WriteConditions.of(binding, target, names, expressions, update.where());
         WritePredicate predicate = conditions.predicate();
         Returned returned =

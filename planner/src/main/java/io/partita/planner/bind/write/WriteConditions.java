@@ -1,5 +1,6 @@
 package io.partita.planner.bind.write;
 
+import io.partita.engine.api.table.KeySchema;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
@@ -100,9 +101,10 @@ final class WriteConditions {
                 Stream.concat(plainGuard.unchanged().stream(), rechecked.stream())
                         .distinct()
                         .toList());
-        List<String> attributes = new ArrayList<>();
-        table.description().definition().key().attributes().forEach(attribute -> attributes.add(attribute.name()));
-        attributes.addAll(guard.unchanged());
+        List<String> attributes = new ArrayList<>(target.readFor(Stream.concat(
+                        table.definition().key().attributes().stream().map(KeySchema.KeyAttribute::name),
+                        guard.unchanged().stream())
+                .toList()));
         List<SelectItem> items = new ArrayList<>();
         attributes.forEach(attribute -> items.add(scope.written()
                 .attribute(target.nameOf(attribute, scope.written().table().position()))));
@@ -141,6 +143,7 @@ final class WriteConditions {
                                 .statement(scope.written().query(parts, Optional.empty())),
                         table);
         used.removeIf(table.description().definition().key()::contains);
+        used.removeIf(target::hides);
         return used;
     }
 }

@@ -14,6 +14,7 @@ import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
@@ -31,18 +32,22 @@ import java.util.stream.Stream;
  */
 record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
     static WriteTarget of(Binding binding, Identifier name, Optional<Identifier> alias) {
-        if (!binding.has(Meaning.WRITABLE_VIEWS) || !(binding.catalog().named(name) instanceof View view)) {
+        if (!(binding.catalog().named(name) instanceof View view)) {
             SqlTable table = binding.table(name);
             return new WriteTarget(table, new TableScope(binding, table, alias.orElse(null)), List.of());
         }
         if (!(new ViewBinder(binding, ViewQueryBinder::bind).bind(view, name.position(), List.of())
                         instanceof BoundView.OfItems items)
-                || items.query().index() != null) {
+                || items.query().index() != null
+                || (items.entity() == null && !binding.has(Meaning.WRITABLE_VIEWS))) {
             throw view.isNoTable(name.position());
         }
         SqlTable table = binding.table(new Identifier(items.query().table().name(), true, name.position()));
+        Entity entity = items.entity();
         return new WriteTarget(
-                table, items.scope(binding, alias.orElse(null)), items.query().conjuncts());
+                entity == null ? table : table.through(entity),
+                items.scope(binding, alias.orElse(null)),
+                items.query().conjuncts());
     }
 
     /**
@@ -62,14 +67,35 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
     }
 
     private Identifier ofTable(Identifier column) {
+        Scalar shown = scope.resolve(new Expression.PathExpression(column, List.of(), column.position()));
         String attribute =
-                scope.attribute(scope.resolve(new Expression.PathExpression(column, List.of(), column.position())));
+                table.entity() == null ? scope.attribute(shown) : table.entity().attributeOf(shown);
         if (attribute == null) {
             throw BindingRefusals.invalid(
                     "the view computes " + column.text() + ", which therefore takes no value; leave it out",
                     column.position());
         }
         return new Identifier(attribute, true, column.position());
+    }
+
+    /** Whether an attribute is no column of an entity: its view makes it, or it belongs to another entity. */
+    boolean hides(String attribute) {
+        Entity entity = table.entity();
+        return entity != null
+                && (entity.makes(attribute)
+                        || (scope.view() != null
+                                && entity.labelOf(attribute, scope.view().byLabel()) == null));
+    }
+
+    /** The attributes that a query of the target has to read, so that a write knows some attributes of each item. */
+    List<String> readFor(List<String> attributes) {
+        Entity entity = table.entity();
+        return entity == null
+                ? attributes
+                : Stream.concat(attributes.stream(), entity.inputs().stream().sorted())
+                        .filter(each -> !entity.makes(each))
+                        .distinct()
+                        .toList();
     }
 
     /** The name under which a query of the target reads an attribute of the table. */
@@ -79,7 +105,9 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
             return attribute;
         }
         int place = view.scalars().indexOf(new Scalar.Attribute(Path.of(attribute)));
-        if (place < 0) {
+        if (table.entity() != null && Entity.isPiece(attribute)) {
+            return table.entity().labelOf(attribute, view.byLabel());
+        } else if (place < 0) {
             throw new QueryException(
                     QueryErrorCode.WRONG_OBJECT,
                     "with subqueries or other tables, this write needs " + attribute

@@ -15,6 +15,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.execute.inspect.entity.EntityRows;
 import io.partita.planner.execute.query.ListedRows;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.execute.schema.change.TableChanges;
@@ -71,6 +72,7 @@ public final class ShownRows {
             case HOT_KEYS -> new CapacityRows(catalog, store, argument).hotKeys();
             case PARTITIONS -> new CapacityRows(catalog, store, argument).partitions();
             case STATISTICS -> StatisticsRows.of(argument, catalog);
+            case ENTITIES -> EntityRows.of(catalog.table(required(argument)), store);
             case NODES -> shown.nodes();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);

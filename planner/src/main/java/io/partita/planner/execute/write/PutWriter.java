@@ -2,6 +2,7 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
@@ -13,12 +14,14 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RowRules;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
@@ -26,8 +29,10 @@ import io.partita.planner.model.plan.WritePlan.Image;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.TransactionOptions;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +94,10 @@ final class PutWriter {
                             + (value == null ? "MISSING" : value.type().words()));
         }
         Item item = Item.of(put.defaults().fill(Hidden.without(map.entries()), arguments, numbers));
+        Entity entity = put.table().entity();
+        if (entity != null) {
+            item = entity.insert(typed(item), arguments);
+        }
         if (put.columns() != null) {
             item = put.columns().row(item, arguments);
         }
@@ -96,7 +105,38 @@ final class PutWriter {
         RowRules rules = put.table().rowRules();
         item = rules.generateFor(item);
         rules.check(item, arguments);
+        if (entity != null) {
+            entity.warnIfHidden(item, arguments);
+        }
         return new PendingPut(rules.complete(item));
+    }
+
+    /** Keys are made of the values as their columns store them. */
+    private Item typed(Item row) {
+        Map<String, AttributeValue> attributes = new HashMap<>();
+        row.attributes()
+                .forEach((name, value) -> attributes.compute(
+                        name,
+                        (same, none) -> put.columns() == null || !Truth.isKnown(value)
+                                ? value
+                                : put.columns().of(name).assign(value, arguments)));
+        return Item.of(attributes);
+    }
+
+    /** Two rows of an entity may make the same key, and so may a row of another entity. Neither is replaced. */
+    private WriteOptions optionsFor(Item item) {
+        Entity entity = put.table().entity();
+        if (entity == null
+                || put.conflict() != Conflict.REPLACE
+                || entity.distinguishing().isEmpty()) {
+            return options;
+        }
+        List<Condition> same = entity.distinguishing().stream()
+                .map(name -> AssignedValue.unchanged(name, item))
+                .toList();
+        Condition free = new Condition.Or(
+                List.of(WriteKeys.notExists(put.table()), same.size() == 1 ? same.get(0) : new Condition.And(same)));
+        return put.table().guard(new WriteOptions(free, options.returnValues(), false));
     }
 
     private final class PendingPut implements PendingWrite {
@@ -109,7 +149,7 @@ final class PutWriter {
 
         @Override
         public WriteRequest request() {
-            return new WriteRequest.Put(put.table().name(), item, options);
+            return new WriteRequest.Put(put.table().name(), item, optionsFor(item));
         }
 
         @Override
@@ -126,7 +166,7 @@ final class PutWriter {
             SqlTable table = put.table();
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 throw QueryException.of(failure);
-            } else if (put.conflict() == Conflict.FAIL) {
+            } else if (put.conflict() == Conflict.FAIL || put.conflict() == Conflict.REPLACE) {
                 throw QueryException.of(
                         QueryErrorCode.DUPLICATE_KEY,
                         String.valueOf(WriteKeys.duplicate(table, item).getMessage()),

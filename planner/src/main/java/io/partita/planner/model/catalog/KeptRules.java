@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.PackedKey;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.function.Function;
@@ -23,13 +24,22 @@ public final class KeptRules {
     /** Why this connection cannot keep the rules, or null if it can. */
     private final @Nullable String obstacle;
 
+    /** Null unless a statement writes the table through such a view. */
+    private final @Nullable Entity entity;
+
     private KeptRules(String obstacle) {
+        this.entity = null;
         this.stored = TableRules.NONE;
         this.binding = () -> RowRules.NONE;
         this.obstacle = obstacle;
     }
 
     private KeptRules(TableRules stored, Supplier<RowRules> binding) {
+        this(stored, binding, null);
+    }
+
+    private KeptRules(TableRules stored, Supplier<RowRules> binding, @Nullable Entity entity) {
+        this.entity = entity;
         this.obstacle = null;
         this.stored = stored;
         this.binding = binding;
@@ -56,6 +66,15 @@ public final class KeptRules {
     @SuppressWarnings("ReferenceEquality")
     boolean isDecoded() {
         return stored != TableRules.NONE;
+    }
+
+    KeptRules through(Entity view) {
+        return new KeptRules(stored, this::bound, view);
+    }
+
+    @Nullable
+    Entity entity() {
+        return entity;
     }
 
     TableRules stored() {

@@ -13,10 +13,12 @@ import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A table as statements see it.
@@ -76,6 +78,23 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     public SqlTable writable(Position position) {
         kept.requireUsable(position);
         return this;
+    }
+
+    /** This table as a statement writes it through a view that makes its keys. */
+    public SqlTable through(Entity view) {
+        return new SqlTable(description, columns, collections, kept.through(view));
+    }
+
+    /** That view, or null. */
+    public @Nullable Entity entity() {
+        return kept.entity();
+    }
+
+    /** The columns of its primary key that no view makes. */
+    public List<String> givenKey() {
+        return primaryKey().stream()
+                .filter(column -> entity() == null || !entity().makes(column))
+                .toList();
     }
 
     /** The columns of its primary key, in their order; none if it has no primary key. */

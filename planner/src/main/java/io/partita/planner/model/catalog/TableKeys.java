@@ -91,6 +91,11 @@ public final class TableKeys {
 
     /** The columns that decide where a row is stored. */
     public static List<String> placing(SqlTable table) {
+        if (table.entity() != null) {
+            return Stream.concat(table.primaryKey().stream(), table.entity().identity().stream())
+                    .toList();
+        }
+
         return table.definition().key().contains(PackedKey.ROW_ID)
                 ? columns(table.definition().key().attributes(), table.rules())
                 : table.primaryKey();

@@ -101,6 +101,9 @@ public final class TableSamples {
         /** Null until a statement has asked for them. */
         volatile @Nullable NonTextPaths nonText;
 
+        /** The items themselves; null until a view has asked for them. */
+        volatile @Nullable List<Item> items;
+
         /** Whether the sample was taken for the columns of a statement, and not for metadata. */
         volatile boolean isOfStatement;
 
@@ -183,6 +186,18 @@ public final class TableSamples {
             slot.hasShapes = true;
         }
         return slot.shapes.getOrDefault(attribute, ValueShape.UNSEEN);
+    }
+
+    /** The items of a sample as large as that of {@link #describe}; none if the user may not scan. */
+    public List<Item> itemsOf(SqlTable table) {
+        Slot slot = slot(table);
+        if (slot.items == null) {
+            slot.items = List.of();
+            read(table, slot, LISTING_ITEMS);
+        } else {
+            recentTypes(table, false);
+        }
+        return slot.items;
     }
 
     /** Whether a sample as new as that of {@link #recent} has a value at a path that is neither text nor NULL. */
@@ -401,6 +416,10 @@ public final class TableSamples {
         // The small sample of a statement would lose the paths that a larger one has shown.
         if (slot.wantsShapes && (extent == Extent.WHOLE || limit == LISTING_ITEMS || slot.shapes.isEmpty())) {
             slot.shapes = ValueShape.byAttribute(items);
+        }
+        if (slot.items != null
+                && (extent == Extent.WHOLE || items.size() >= slot.items.size() || limit == LISTING_ITEMS)) {
+            slot.items = items;
         }
         slot.members = MemberNames.of(items);
         if (slot.nonText != null) {

@@ -83,7 +83,10 @@ public final class ScalarText {
     }
 
     private String call(Scalar.Call call, int surrounding) {
-        if ((call.function() instanceof KeyFunction || call.function() instanceof BoundFunction)
+        if ((call.function() instanceof KeyFunction
+                        || call.function() instanceof BoundFunction
+                        || call.function() instanceof MadeKey
+                        || call.function() instanceof MadeBound)
                 && arguments != null
                 && !LookedUp.isIn(call)) {
             return literal(call.evaluate(Row.EMPTY, arguments));

@@ -16,6 +16,7 @@ public final class Spread {
         return (scalar instanceof Scalar.Argument argument && argument.spread())
                 || (scalar instanceof Scalar.Call call
                         && (call.function() == KeyFunction.SHARDS
+                                || (call.function() instanceof MadeKey made && made.result() == MadeKey.Result.ALL)
                                 || call.function() == Coercion.ELEMENTS
                                 || call.function() instanceof TimeKeys
                                 || (derives(call) && isSpread(call.operands().get(0)))));

@@ -400,6 +400,7 @@ public sealed interface Plan {
         NODES,
         REPLICAS,
         SCALING,
+        ENTITIES,
         COLUMNS,
         FUNCTIONS
     }

@@ -68,6 +68,10 @@ public record ColumnDescription(
         return from(new Source(null, path));
     }
 
+    public ColumnDescription sampledAs(SqlType other) {
+        return new ColumnDescription(label, other, table, attribute, true, members, source, isRequired, origin, form);
+    }
+
     public ColumnDescription required(boolean value) {
         return new ColumnDescription(label, type, table, attribute, isSampled, members, source, value, origin, form);
     }

@@ -5,6 +5,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
+import io.partita.planner.model.entity.SolvedKey;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.UntypedText;
 import io.partita.planner.model.path.AccessTarget;
@@ -47,7 +48,11 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
      * @param several whether more than one range is read
      */
     static DeliveredOrder ofQueries(
-            AccessTarget target, AccessRequest request, List<QueryRange> ranges, boolean several) {
+            AccessTarget target,
+            AccessRequest request,
+            List<QueryRange> ranges,
+            boolean several,
+            List<SolvedKey> equations) {
         Set<String> fixed = fixed(request.conjuncts());
         List<OrderTerm> terms = request.order().stream()
                 .filter(term -> !fixed.contains(term.attribute()))
@@ -61,6 +66,12 @@ record DeliveredOrder(boolean wanted, int presorted, boolean ascending, boolean 
                 : PackedTerms.of(target.table(), target.key()).get(sorts.get(0).name());
         int sorted =
                 packed == null ? followed(terms, sorts, target, several) : followed(terms, packed, target, request);
+        if (sorted == 0
+                && !sorts.isEmpty()
+                && equations.stream()
+                        .anyMatch(each -> each.orders(sorts.get(0), terms.get(0).value()))) {
+            sorted = 1;
+        }
         if (packed == null && request.rules().distrustsTimes()) {
             sorted = (int) terms.stream()
                     .limit(sorted)

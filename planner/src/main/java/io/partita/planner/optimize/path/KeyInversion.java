@@ -5,6 +5,7 @@ import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.entity.SolvedKey;
 import io.partita.planner.model.expression.Coercion;
 import io.partita.planner.model.expression.KeyFunction;
 import io.partita.planner.model.expression.Scalar;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * nothing below a NOT: there it would matter whether something is false or unknown.
  */
 final class KeyInversion {
+    private final SqlTable table;
     private final KnownValues known;
     private final Map<String, AttributeType> keys = new HashMap<>();
     private final List<Scalar> conjuncts;
@@ -44,6 +46,7 @@ final class KeyInversion {
     private final Map<Scalar, String> made = new HashMap<>();
 
     private KeyInversion(SqlTable table, List<Scalar> conjuncts, KnownValues known) {
+        this.table = table;
         this.known = known;
         TableDefinition definition = table.description().definition();
         addKeys(definition.key());
@@ -64,6 +67,9 @@ final class KeyInversion {
         Set<Scalar> inverted = new LinkedHashSet<>();
         for (Scalar conjunct : conjuncts) {
             inverted.addAll(PredicateSimplifier.conjunctsOf(inverted(conjunct)));
+        }
+        if (!table.isSqlTable()) {
+            inverted.addAll(SolvedKey.implied(conjuncts, table.definition()));
         }
         return new PrefixRanges(List.copyOf(inverted), made).narrowed();
     }

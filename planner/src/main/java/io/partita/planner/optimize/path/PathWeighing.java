@@ -1,6 +1,7 @@
 package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.table.TableDescription.Size;
+import io.partita.planner.model.entity.SolvedKey;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.path.AccessPath;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the possible paths of one request, and says what each costs. */
@@ -36,16 +38,25 @@ final class PathWeighing {
     private final AccessRequest request;
     private final Estimator estimator;
     private final boolean isConsistent;
+    private final List<SolvedKey> equations;
+    private final List<Scalar> keyConjuncts;
 
     PathWeighing(AccessRequest request, Estimator estimator) {
         this.request = request;
         this.estimator = estimator;
         this.isConsistent = request.rules().consistentUnits() || request.rules().mustBeConsistent();
+        List<Scalar> written = request.conjuncts().stream().map(this::forKeys).toList();
+        this.equations = request.table().isSqlTable() || request.rules().namedOnly()
+                ? List.of()
+                : SolvedKey.among(written, request.table().definition(), estimator);
+        this.keyConjuncts = Stream.concat(
+                        written.stream(), equations.stream().flatMap(each -> each.conditions().stream()))
+                .toList();
     }
 
-    /** The conjuncts as keys are matched with them. */
+    /** The conjuncts as keys are matched with them, and what their equations say of keys. */
     List<Scalar> keyConjuncts() {
-        return request.conjuncts().stream().map(this::forKeys).toList();
+        return keyConjuncts;
     }
 
     private Scalar forKeys(Scalar conjunct) {
@@ -113,8 +124,8 @@ final class PathWeighing {
 
     private CostedPath queries(AccessTarget target, KeyedPath path, List<QueryRange> ranges, List<Scalar> rest) {
         PredicateSplit split = PredicateSplit.ofQuery(target, rest);
-        DeliveredOrder order =
-                DeliveredOrder.ofQueries(target, request, ranges, path.combinations() > 1 || path.isLookedUp());
+        DeliveredOrder order = DeliveredOrder.ofQueries(
+                target, request, ranges, path.combinations() > 1 || path.isLookedUp(), equations);
         boolean areUnique = ranges.stream().allMatch(range -> target.isUniqueBy(range.fixed()));
         KeyRanges read = new KeyRanges(
                 path.narrowing(),
@@ -192,8 +203,8 @@ final class PathWeighing {
             PredicateSplit pushed,
             DeliveredOrder order) {
         // Each request of a batch would carry all of its keys in a filter, which its own key has made all but true.
-        PredicateSplit split = pushed.keeping(
-                conjunct -> LookedUp.isIn(conjunct) && ranges.narrowing().get(0).contains(forKeys(conjunct)));
+        PredicateSplit split = pushed.keeping(conjunct -> LookedUp.isIn(conjunct)
+                && (!equations.isEmpty() || ranges.narrowing().get(0).contains(forKeys(conjunct))));
         boolean fetches = !target.covers(needed(split, order));
         Cardinality all = cardinality(target, ranges, split);
         double read = all.items();

@@ -2,6 +2,7 @@ package io.partita.planner.optimize.path;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
+import io.partita.planner.model.expression.MadeBound;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.KeyTerm;
@@ -53,7 +54,7 @@ final class PrefixRanges {
         }
         Scalar further = null;
         if (lower != null && upper == null) {
-            String successor = successor(text);
+            String successor = MadeBound.successor(text);
             further = successor == null ? null : compared(ScalarFunctions.LESS, conjunct, successor);
         } else if (upper != null && lower == null) {
             further = compared(ScalarFunctions.GREATER_OR_EQUAL, conjunct, text);
@@ -104,20 +105,5 @@ final class PrefixRanges {
     private static Scalar compared(ScalarFunctions function, Scalar.Call conjunct, String value) {
         return new Scalar.Call(
                 function, List.of(conjunct.operands().get(0), new Scalar.Constant(AttributeValue.of(value))));
-    }
-
-    /** The first string behind all that begin with the text, in the order of their UTF-8 bytes; null if there is none. */
-    static @Nullable String successor(String text) {
-        int end = text.length();
-        while (end > 0) {
-            int last = text.codePointBefore(end);
-            int begin = end - Character.charCount(last);
-            int next = last + 1 == Character.MIN_SURROGATE ? Character.MAX_SURROGATE + 1 : last + 1;
-            if (next <= Character.MAX_CODE_POINT) {
-                return text.substring(0, begin) + Character.toString(next);
-            }
-            end = begin;
-        }
-        return null;
     }
 }

@@ -73,6 +73,11 @@ public final class SearchPlanner {
     private boolean movesItems(AccessPath path, List<Assignment> assignments) {
         Set<String> assigned = new HashSet<>();
         assignments.forEach(assignment -> assigned.add(assignment.path().attribute()));
+        if (table.entity() != null) {
+            assigned.addAll(table.entity().keys().stream()
+                    .filter(key -> table.entity().sourcesOf(key).anyMatch(assigned::contains))
+                    .toList());
+        }
         table.rowRules().packed().forEach((attribute, key) -> {
             if (!Collections.disjoint(assigned, key.attributes())) {
                 assigned.add(attribute);

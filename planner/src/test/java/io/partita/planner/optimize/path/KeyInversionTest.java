@@ -15,6 +15,7 @@ import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.MadeBound;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -113,11 +114,11 @@ class KeyInversionTest {
 
     @Test
     void theSuccessorOfAPrefixSkipsWhatIsNoCharacter() {
-        assertThat(PrefixRanges.successor("a#")).isEqualTo("a$");
-        assertThat(PrefixRanges.successor("a\ud7ff")).isEqualTo("a\ue000");
-        assertThat(PrefixRanges.successor("a\uffff")).isEqualTo("a\ud800\udc00");
-        assertThat(PrefixRanges.successor("a\udbff\udfff")).isEqualTo("b");
-        assertThat(PrefixRanges.successor("\udbff\udfff")).isNull();
+        assertThat(MadeBound.successor("a#")).isEqualTo("a$");
+        assertThat(MadeBound.successor("a\ud7ff")).isEqualTo("a\ue000");
+        assertThat(MadeBound.successor("a\uffff")).isEqualTo("a\ud800\udc00");
+        assertThat(MadeBound.successor("a\udbff\udfff")).isEqualTo("b");
+        assertThat(MadeBound.successor("\udbff\udfff")).isNull();
     }
 
     /** Random keys qualify before exactly where they do after, as the comparisons of the language have it. */

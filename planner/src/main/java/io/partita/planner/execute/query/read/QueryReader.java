@@ -15,6 +15,7 @@ import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.access.pushdown.ConditionTranslator;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.MadeKey;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TimeValues;
 import io.partita.planner.model.path.AccessPath;
@@ -217,6 +218,8 @@ final class QueryReader {
             most = fetchSize > 0 ? Math.min(most, fetchSize) : most;
         } else if (filter == null && read.demand().items() < Integer.MAX_VALUE && nearlyEveryItemCounts()) {
             first = read.demand().items() + (instants == null ? 0 : 1);
+        } else if (followsEquation()) {
+            first = read.demand().expected();
         }
         if (read.demand().likely() > 0) {
             first = read.demand().firstPage();
@@ -234,6 +237,12 @@ final class QueryReader {
                 most >= Integer.MAX_VALUE ? 0 : (int) Math.max(1, most),
                 (int) first,
                 null);
+    }
+
+    /** The conditions from which a key was made still test each item, but nearly all pass. */
+    private boolean followsEquation() {
+        return read.demand().expected() > 0
+                && read.access().estimate().cardinality().narrowing().stream().anyMatch(MadeKey::isIn);
     }
 
     /** The most items of a page of one of so many merged sequences. */

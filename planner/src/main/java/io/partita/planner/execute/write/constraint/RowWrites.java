@@ -21,6 +21,7 @@ import io.partita.planner.execute.write.transaction.CurrentItems;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import java.util.ArrayList;
@@ -78,13 +79,16 @@ final class RowWrites {
     private WriteResponse update(SqlTable table, ItemId id, @Nullable Item before, WriteRequest.UpdateItem request) {
         KeySchema key = table.definition().key();
         request.update().check();
-        Item changed = request.update().applyTo(before == null ? key.itemOf(id.key()) : before);
-        WriteKeys.require(table, changed);
         Set<String> assigned = Watched.assigned(request.update());
+        Item changed = request.update().applyTo(before == null ? key.itemOf(id.key()) : before);
+        Item keyed = changed;
+        if (table.entity() != null) {
+            keyed = table.entity().update(changed, assigned, arguments);
+            table.entity().warnIfHidden(keyed, arguments);
+        }
+        WriteKeys.require(table, keyed);
         Item after = spellings.withUniqueValues(
-                table,
-                table.rowRules().complete(table.rowRules().withoutGenerated(changed, before)),
-                assigned::contains);
+                table, table.rowRules().complete(table.rowRules().withoutGenerated(keyed, before)), assigned::contains);
         table.rowRules().check(after, arguments);
         RowChange change = new RowChange(table, before, after);
         // A packed key can keep its bytes when its time gets the other kind, and so another value.
@@ -98,6 +102,10 @@ final class RowWrites {
         actions.removeIf(action -> key.contains(action.path().attribute()));
         Set<String> derived = new LinkedHashSet<>(table.rowRules().packed().keySet());
         derived.addAll(table.rowRules().generated().keySet());
+        if (table.entity() != null) {
+            derived.addAll(table.entity().keys());
+            assigned.stream().filter(Entity::isPiece).forEach(derived::add);
+        }
         UniqueKey.guarded(table).forEach(unique -> derived.addAll(unique.times().columns()));
         for (String attribute : derived) {
             AttributeValue value = after.get(attribute);

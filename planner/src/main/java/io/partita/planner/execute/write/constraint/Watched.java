@@ -33,6 +33,9 @@ final class Watched {
     private static Stream<Set<String>> groups(SqlTable table) {
         RowRules rules = table.rowRules();
         return Stream.of(
+                        Stream.ofNullable(table.entity())
+                                .map(entity -> Stream.concat(entity.inputs().stream(), entity.keys().stream())
+                                        .collect(Collectors.toSet())),
                         rules.packed().values().stream().map(KeyParts::attributes),
                         rules.uniques().values().stream().map(KeyParts::attributes),
                         rules.generated().keySet().stream().map(column -> withInputs(rules, column)),

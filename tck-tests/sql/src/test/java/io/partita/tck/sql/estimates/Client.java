@@ -77,7 +77,7 @@ public final class Client implements AutoCloseable {
         return consumed().itemsRead();
     }
 
-    ConsumedUnits consumed() throws SQLException {
+    public ConsumedUnits consumed() throws SQLException {
         return statement.unwrap(PartitaStatement.class).consumed();
     }
 
