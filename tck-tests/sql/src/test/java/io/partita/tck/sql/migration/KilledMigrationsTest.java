@@ -101,7 +101,6 @@ class KilledMigrationsTest {
                             outcome.equals(COMMITTED)
                                     ? List.of(after)
                                     : outcome.equals("08007") ? List.of(before, after) : List.of(before));
-            System.out.println("OUT " + outcome + " " + steps);
         }
         try (ItemStore store = new RemoteItemStoreProvider()
                 .open(new StoreLocation.Endpoint(
