@@ -9,6 +9,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
+import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.migration.MigrationScript;
@@ -62,6 +63,10 @@ class InterruptedMigrationsTest {
             "SELECT * FROM bids ORDER BY id",
             "SELECT id FROM bids WHERE price = 1000",
             "SELECT MAX(new.price) FROM CHANGES(bids)");
+
+    /** The gateway leaves out the user agent, without which a server does not report changes of its catalog. */
+    private static final Behaviour OF_DRIVER = (request, service) -> service.apply(
+            new Request(request.target(), request.headers() + "\r\nUser-Agent: test partita", request.body()));
 
     private static final Behaviour HONEST = (request, service) -> service.apply(request);
 
@@ -199,7 +204,11 @@ class InterruptedMigrationsTest {
                 AtomicBoolean isDead = new AtomicBoolean();
                 List<List<String>> meanwhile = new ArrayList<>();
                 Interruption stop = new Interruption(
-                        World.Kind.SERVER, step, dies ? () -> isDead.set(true) : () -> meanwhile.add(survey(other)));
+                        World.Kind.SERVER,
+                        step,
+                        dies
+                                ? () -> isDead.set(true)
+                                : () -> meanwhile.add(world.behind(OF_DRIVER, () -> survey(other))));
                 // Locks end with the connection of a process, and do not follow the virtual clock.
                 Behaviour gateway = (request, service) -> request.operation().contains("Lock")
                         ? service.apply(request)
@@ -209,7 +218,7 @@ class InterruptedMigrationsTest {
                                         ? Answer.error(400, "AccessDeniedException")
                                         : server.answer(passed, service));
                 String outcome = world.behind(gateway, () -> owner.migrate(migration));
-                List<String> state = survey(other);
+                List<String> state = world.behind(OF_DRIVER, () -> survey(other));
                 String place =
                         migration + " step " + step + ", " + stop.place() + ": " + outcome + " " + owner.lastMessage();
                 assertThat(meanwhile).as(place).isSubsetOf(List.of(before, state));
