@@ -17,16 +17,11 @@ record OnlineChanges(Settings settings, Report report, Path directory) {
 
     void run() throws Exception {
         int port = FreePorts.one();
-        try (ServingProcess server = PgbenchRates.startServer(directory, port)) {
+        try (ServingProcess server = PgbenchRates.startServer(directory, port, "--pg-property=scanPolicy=allow")) {
             server.awaitReady();
-            measure("Partita", () -> {
-                Connection connection =
-                        DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/partita?user=shop");
-                try (Statement statement = connection.createStatement()) {
-                    statement.execute("SET partita.scanPolicy = 'allow'");
-                }
-                return connection;
-            });
+            measure(
+                    "Partita",
+                    () -> DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/partita?user=shop"));
         }
         try (PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             measure("PostgreSQL", () -> peer.connect(""));

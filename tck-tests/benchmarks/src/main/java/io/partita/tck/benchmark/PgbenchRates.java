@@ -7,7 +7,7 @@ import io.partita.tck.fixtures.ServingProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
+import java.util.stream.Stream;
 
 /** {@code pgbench} against a durable server of Partita and one of PostgreSQL, in alternating rounds. */
 record PgbenchRates(Settings settings, Report report, Path directory) {
@@ -33,11 +33,18 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
     }
 
     /** Starts a durable server that speaks PostgreSQL's protocol at a port. */
-    static ServingProcess startServer(Path directory, int port) throws IOException {
+    static ServingProcess startServer(Path directory, int port, String... options) throws IOException {
         return new ServingProcess(
                         FreePorts.one(),
                         directory.resolve("server.log"),
-                        List.of("server", "--no-auth", "--data=" + directory.resolve("data"), "--pg-port=" + port))
+                        Stream.concat(
+                                        Stream.of(
+                                                "server",
+                                                "--no-auth",
+                                                "--data=" + directory.resolve("data"),
+                                                "--pg-port=" + port),
+                                        Stream.of(options))
+                                .toList())
                 .start();
     }
 

@@ -161,15 +161,18 @@ public final class EmbeddedStore implements CatalogChanges {
         ConversionSweep conversions = new ConversionSweep(sets);
         GuardSweep guards = new GuardSweep(replica, unhindered);
         return List.of(
-                new BackgroundLoop(background, () -> convert(conversions), failure -> TENDING),
+                new BackgroundLoop(background, () -> convert(conversions, clock), failure -> TENDING),
                 new BackgroundLoop(background, () -> guards.step() ? Duration.ZERO : null, failure -> TENDING),
                 new BackgroundLoop(background, () -> sweep(sweep), failure -> TENDING),
                 new BackgroundLoop(background, () -> trim(trimming), failure -> StreamTrimming.PAUSE));
     }
 
-    private @Nullable Duration convert(ConversionSweep sweep) {
+    /** Every write waits behind a step, so the sweep rests twice as long as it has worked. */
+    private @Nullable Duration convert(ConversionSweep sweep, InstantSource clock) {
+        long began = clock.millis();
         if (sweep.step(replica)) {
-            return Duration.ZERO;
+            return Duration.ofMillis(
+                    Math.max(0, Math.min(2 * (clock.millis() - began), ConversionSweep.PAUSE.toMillis())));
         }
         return ConversionSweep.concerns(replica) ? ConversionSweep.PAUSE : null;
     }

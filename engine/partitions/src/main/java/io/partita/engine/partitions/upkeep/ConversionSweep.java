@@ -27,7 +27,7 @@ public record ConversionSweep(ReplicaSets sets) {
     public static final Duration PAUSE = Duration.ofMillis(250);
 
     /** The writes of clients wait behind a step, so it is small. */
-    private static final int MOST_ITEMS = 200;
+    private static final int MOST_ITEMS = 100;
 
     private static final int MOST_BYTES = 512 << 10;
 
