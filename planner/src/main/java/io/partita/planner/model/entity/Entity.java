@@ -57,7 +57,7 @@ public final class Entity {
     /**
      * Returns null unless a view of a document table makes a key of other values.
      *
-     * @param columns what the view shows, by name
+     * @param columns what the view shows, by name; empty if it shows all attributes
      */
     public static @Nullable Entity of(
             String view, TableDefinition table, List<Scalar> conjuncts, Map<String, Scalar> columns) {
@@ -79,10 +79,19 @@ public final class Entity {
             }
         }
         entity.addInOrder(all.stream()
-                .filter(each -> each.unless() != null || !each.value().isConstant())
+                .filter(each -> each.unless() == null
+                        ? !each.value().isConstant()
+                        : all.stream()
+                                .anyMatch(other -> each.unless().equals(other.unless()) && isDerived(other, columns)))
                 .map(each -> new KeyEquation(each.key(), entity.withPieces(each.value()), each.unless()))
                 .toList());
-        return entity.equations.isEmpty() ? null : entity;
+        return entity.equations.isEmpty() || all.stream().noneMatch(each -> isDerived(each, columns)) ? null : entity;
+    }
+
+    /** Tells the design of a key from a mere filter, such as {@code owner = creator} in a view that shows both. */
+    private static boolean isDerived(KeyEquation equation, Map<String, Scalar> columns) {
+        boolean isShown = columns.isEmpty() || columns.containsValue(equation.attribute());
+        return !equation.value().isConstant() && !(isShown && KeyEquation.nameOf(equation.value()) != null);
     }
 
     private Scalar withPieces(Scalar value) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads and writes through views that state how their keys are made. */
 class EntityViewsTest {
@@ -168,6 +169,20 @@ class EntityViewsTest {
             assertThat(client.script(write).statement().getWarnings().getSQLState())
                     .as(write)
                     .isEqualTo("01P17");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"urgent = 1 OR owner = 'ann'", "owner = creator", "urgent IS NULL OR owner = creator"})
+    void aMereFilterChangesNoKey(String filter) throws SQLException {
+        try (Client other = new Client("jdbc:partita:mem:?dialect=postgresql")) {
+            other.script("""
+     CREATE TABLE tasks (id INT PARTITION KEY, owner TEXT, creator TEXT, urgent INT)
+     CREATE INDEX by_owner ON tasks (owner PARTITION KEY)
+     INSERT INTO tasks VALUES (1, 'ann', 'ann', 0)
+     CREATE VIEW chosen AS SELECT * FROM tasks WHERE %s
+     UPDATE chosen SET urgent = 1, creator = 'bob'""".formatted(filter));
+            assertThat(other.run("SELECT owner || creator FROM tasks")).containsExactly("annbob");
         }
     }
 }
