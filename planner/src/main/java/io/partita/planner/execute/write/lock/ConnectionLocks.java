@@ -9,8 +9,8 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.AdvisoryLocks;
 import io.partita.planner.model.session.Execution;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * The advisory locks of one connection. No commit checks them, so they are items, which outlast a change of leader and a restart of the
@@ -21,7 +21,9 @@ public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCl
     private final Workers.Pause pause;
 
     /** Each as often as it was taken. Guarded by this. */
-    private final List<Lock> held = new ArrayList<>();
+
+    /** Every statement asks whether it is empty, which takes no lock. */
+    private final List<Lock> held = new CopyOnWriteArrayList<>();
 
     public ConnectionLocks(RowLocks table, String id, Workers.Pause pause) {
         this.items = new LockOwner(
@@ -63,7 +65,7 @@ public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCl
         }
     }
 
-    private synchronized boolean holdsAny() {
+    private boolean holdsAny() {
         return !held.isEmpty();
     }
 
