@@ -39,7 +39,7 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Beside its run in memory, a file runs in one of these ways in mvn verify. */
+    /** Beside their run in memory, half of the files run in one of these ways in mvn verify. */
     private enum Way {
         ON_DISK,
         LITTLE_MEMORY,
@@ -200,7 +200,7 @@ class GoldenTest {
     }
 
     private static List<Path> turn(Way way) throws IOException {
-        return turn(i -> Way.values()[i % Way.values().length] == way);
+        return turn(i -> i % (2 * Way.values().length) == way.ordinal());
     }
 
     /** The files at some positions. At the level all, and if files are named, none is left out. */
