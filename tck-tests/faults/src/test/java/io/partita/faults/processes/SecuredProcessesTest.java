@@ -60,8 +60,22 @@ class SecuredProcessesTest {
             cluster.node(2).start();
             cluster.awaitReady(2);
             cluster.node(0).kill();
-            execute(cluster.patientUrlOfOnly(2), "INSERT INTO things VALUE {'id': 'b', 'n': 2}");
+            repeatWhileUnknown(cluster.patientUrlOfOnly(2), "UPSERT INTO things VALUE {'id': 'b', 'n': 2}");
             assertThat(FinalState.read(cluster.patientUrlOfOnly(1), true)).containsOnlyKeys("a", "b");
+        }
+    }
+
+    /** Right after a kill, a leader may step down while it has a write. */
+    private static void repeatWhileUnknown(String url, String text) throws SQLException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                execute(url, text);
+                return;
+            } catch (SQLException failure) {
+                if (attempt == 3 || !"08007".equals(failure.getSQLState())) {
+                    throw failure;
+                }
+            }
         }
     }
 
