@@ -200,7 +200,7 @@ class GoldenTest {
     }
 
     private static List<Path> turn(Way way) throws IOException {
-        return turn(i -> i % (2 * Way.values().length) == way.ordinal());
+        return turn(i -> i % 2 == 0 && Way.values()[i / 2 % Way.values().length] == way);
     }
 
     /** The files at some positions. At the level all, and if files are named, none is left out. */
