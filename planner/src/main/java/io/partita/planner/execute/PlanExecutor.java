@@ -282,6 +282,13 @@ public final class PlanExecutor {
     }
 
     private BatchResult batchResult(WritePlan write, WriteResult result, Execution execution) {
+        if (result instanceof WriteResult.Success && result.written().items() == 0) {
+            try {
+                execution.readCheck().afterRead(null);
+            } catch (QueryException outdated) {
+                return new BatchResult.Failed(outdated);
+            }
+        }
         Returned returned = write.returned();
         return returned != null && result instanceof WriteResult.Success
                 ? new BatchResult.Returned(ReturnedRows.of(

@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.query.RowCursor;
@@ -85,6 +86,12 @@ final class Client implements AutoCloseable {
         } finally {
             transaction.discard();
         }
+    }
+
+    /** Runs a write as a batch of one entry. */
+    List<BatchResult> batch(String sql) {
+        return engine.prepare(sql, SessionOptions.DEFAULT)
+                .executeEach(List.of(List.of()), Execution.of(SessionOptions.DEFAULT));
     }
 
     /** The driver gives these their SQLSTATEs. */

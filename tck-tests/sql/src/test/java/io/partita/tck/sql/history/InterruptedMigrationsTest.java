@@ -10,6 +10,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.Behaviour;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
+import io.partita.planner.execute.BatchResult;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.migration.MigrationScript;
@@ -140,6 +141,25 @@ class InterruptedMigrationsTest {
                         .as(copy)
                         .isEqualTo("id=1 price=10; id=2 price=20");
             }
+        }
+    }
+
+    @Test
+    void aBatchMissesNoRowThatACommitIsReplacing() throws IOException {
+        try (World world = new World(World.Kind.SERVER)) {
+            Client owner = world.client(Duration.ZERO);
+            Client other = world.client(Duration.ZERO);
+            other.prepare(List.of(
+                    "CREATE TABLE bids (id INT PRIMARY KEY, note TEXT UNIQUE)", "INSERT INTO bids VALUES (1, 'a')"));
+            AtomicBoolean isDead = new AtomicBoolean();
+            Behaviour dying = (request, service) -> !request.operation().contains("Lock")
+                            && (isDead.get() || isDead.getAndSet(request.is("TruncateTable")))
+                    ? Answer.error(400, "AccessDeniedException")
+                    : service.apply(request);
+            world.behind(dying, () -> owner.migrate(List.of("TRUNCATE bids", "INSERT INTO bids VALUES (1, 'b')")));
+            assertThat(scan(world, "bids").items()).isEmpty();
+            assertThat(world.behind(OF_DRIVER, () -> other.batch("DELETE FROM bids WHERE id = 1")))
+                    .containsExactly(new BatchResult.Done(1));
         }
     }
 
