@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  *
  * @param template reads each input as a column
  * @param counts how many operands each input has, all of which it may equal
- *
  */
 public record MadeKey(Scalar template, List<Integer> counts, AttributeType type, int maxBytes, Result result)
         implements ScalarFunction {

@@ -20,9 +20,7 @@ public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCl
     private final LockOwner items;
     private final Workers.Pause pause;
 
-    /** Each as often as it was taken. Guarded by this. */
-
-    /** Every statement asks whether it is empty, which takes no lock. */
+    /** Each as often as it was taken. Changes are guarded by this; every statement asks whether it is empty, without a lock. */
     private final List<Lock> held = new CopyOnWriteArrayList<>();
 
     public ConnectionLocks(RowLocks table, String id, Workers.Pause pause) {
