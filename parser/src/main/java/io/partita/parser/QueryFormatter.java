@@ -167,7 +167,7 @@ final class QueryFormatter {
         });
         select.where().ifPresent(where -> clause(" WHERE ", where));
         if (!select.groupBy().isEmpty()) {
-            sql.add(" GROUP BY ").list(select.groupBy(), this::groupItem);
+            groupBy(select.groupBy());
         }
         select.having().ifPresent(having -> clause(" HAVING ", having));
         if (!select.windows().isEmpty()) {
@@ -179,9 +179,24 @@ final class QueryFormatter {
         select.qualify().ifPresent(condition -> clause(" QUALIFY ", condition));
     }
 
+    private void groupBy(List<GroupItem> items) {
+        sql.add(" GROUP BY ")
+                .list(
+                        items.stream()
+                                .filter(item -> !(item instanceof Query.GroupAs))
+                                .toList(),
+                        this::groupItem);
+        if (items.get(items.size() - 1) instanceof Query.GroupAs group) {
+            sql.add(" GROUP AS ").name(group.name());
+        }
+    }
+
     private void groupItem(GroupItem item) {
         if (item instanceof GroupKeys keys && keys.keys().size() == 1) {
             expression(keys.keys().get(0));
+        } else if (item instanceof Query.NamedKey named) {
+            expression(named.key());
+            sql.add(" AS ").name(named.name());
         } else if (item instanceof Query.AllKeys) {
             sql.add("ALL");
         } else {

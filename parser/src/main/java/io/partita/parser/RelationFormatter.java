@@ -1,8 +1,8 @@
 package io.partita.parser;
 
+import io.partita.parser.syntax.AssignedPart;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Expression.NameStep;
-import io.partita.parser.syntax.Expression.PathExpression;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Relation.Derived;
@@ -14,6 +14,7 @@ import io.partita.parser.syntax.Relation.On;
 import io.partita.parser.syntax.Relation.TableReference;
 import io.partita.parser.syntax.Relation.Unnested;
 import io.partita.parser.syntax.Relation.Using;
+import java.util.List;
 
 /** What stands in FROM. */
 final class RelationFormatter {
@@ -117,16 +118,44 @@ final class RelationFormatter {
         sql.columns(derived.columns());
     }
 
-    /** One or two bare names would be a table, or a table and its index. */
     private void unnested(Unnested unnested) {
-        PathExpression path = unnested.path();
-        boolean likeTable = path.steps().isEmpty()
-                || (path.steps().size() == 1 && path.steps().get(0) instanceof NameStep);
-        sql.addIf(likeTable, "UNNEST(");
-        formatters.expressions().path(path);
-        sql.addIf(likeTable, ")");
+        if (unnested.ranging() == Relation.Ranging.BARE) {
+            ranged(unnested.source());
+        } else {
+            sql.add(unnested.ranging().name());
+            formatters.expressions().inParentheses(unnested.source());
+        }
         unnested.alias().ifPresent(alias -> sql.add(" AS ").name(alias));
         unnested.at().ifPresent(at -> sql.add(" AT ").name(at));
+    }
+
+    /** FROM takes no call, so the calls that stand for subscripts and wildcards get their brackets back. */
+    private void ranged(Expression value) {
+        NestedForm form = NestedForm.of(value);
+        if (value instanceof Expression.StepInto into) {
+            ranged(into.base());
+            subscripts(into.steps().stream().map(AssignedPart::subscript).toList());
+        } else if (!(value instanceof Expression.FunctionCall call)) {
+            operand(value);
+        } else if (form == NestedForm.EACH_ELEMENT || form == NestedForm.EACH_MEMBER) {
+            Expression reached = call.arguments().get(0);
+            ranged(
+                    reached instanceof Expression.ListLiteral first
+                            ? first.elements().get(0)
+                            : reached);
+            sql.add(form == NestedForm.EACH_ELEMENT ? "[*]" : ".*");
+        } else {
+            ranged(call.arguments().get(0));
+            subscripts(call.arguments().subList(1, call.arguments().size()));
+        }
+    }
+
+    private void subscripts(List<Expression> subscripts) {
+        for (Expression subscript : subscripts) {
+            sql.add("[");
+            operand(subscript);
+            sql.add("]");
+        }
     }
 
     private void join(Join join) {

@@ -48,7 +48,7 @@ class FormatterTest {
                     select a['x y'][0] from t                    | SELECT a."x y"[0] FROM t
                     select t.order, b as from from t             | SELECT t.order, b AS from FROM t
                     select "order", "a" from t                   | SELECT "order", "a" FROM t
-                    select x from t, t.i as x at n               | SELECT x FROM t, UNNEST(t.i) AS x AT n
+                    select x from t, t.i as x at n               | SELECT x FROM t, t.i AS x AT n
                     select x from t, t.i[0] x                    | SELECT x FROM t, t.i[0] AS x
                     select * from a cross join b                 | SELECT * FROM a, b
                     select * from a inner join b using(x)        | SELECT * FROM a JOIN b USING (x)

@@ -231,7 +231,13 @@ final class RandomQueries {
                         dice.chance(50),
                         dice.maybe(50, dice::name),
                         NONE);
-            case 1 -> new Unnested(expressions.path(), dice.maybe(70, dice::name), dice.maybe(30, dice::name), NONE);
+            case 1 ->
+                new Unnested(
+                        Relation.Ranging.UNNEST,
+                        expressions.path(),
+                        dice.maybe(70, dice::name),
+                        dice.maybe(30, dice::name),
+                        NONE);
             default -> join(depth - 1);
         };
     }

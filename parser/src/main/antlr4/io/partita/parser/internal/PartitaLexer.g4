@@ -19,6 +19,7 @@ options {
 // RESET_OPTIONS is the RESET of ALTER TABLE t RESET (fillfactor).
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
+// Those from WILDCARD to GROUP_AS are given by NestedWords.
 // Those from CHAIN to TEMPORARY are given by SessionWords.
 tokens {
     CHAIN,
@@ -86,6 +87,13 @@ tokens {
     INNER_NULL_TREATMENT,
     PIVOT,
     UNPIVOT,
+    WILDCARD,
+    PIVOT_QUERY,
+    UNPIVOT_VALUE,
+    RANGED_VALUE,
+    COMPUTED_NAME,
+    KEY_AS,
+    GROUP_AS,
     ARRAY_BRACKETS
 }
 

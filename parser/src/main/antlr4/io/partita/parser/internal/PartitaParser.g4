@@ -101,7 +101,9 @@ row
     ;
 
 select
-    : SELECT hinted=hints? (quantifier=(DISTINCT | ALL) | first=distinctOn)? (SELECT_VALUE value=expression | output=selectItems)
+    : ( SELECT hinted=hints? (quantifier=(DISTINCT | ALL) | first=distinctOn)? (SELECT_VALUE value=expression | output=selectItems)
+      | PIVOT_QUERY hinted=hints? value=expression AT name=expression
+      )
         source=from? condition=where? groups=groupBy? groupCondition=having? named=windows? kept=qualify?
     ;
 
@@ -117,7 +119,7 @@ selectItems
     : selectItem (COMMA selectItem)*
     ;
 
-// Before .* only a name is an expression that means something; the tree builder sees to it.
+// Before .* only a name or a path means something; the tree builder sees to it.
 selectItem
     : STAR
     | expression (DOT_STAR | AS anyName | bareAlias)?
@@ -132,11 +134,11 @@ where
     ;
 
 groupBy
-    : GROUP BY (ALL | groupItem (COMMA groupItem)*)
+    : GROUP BY (ALL | groupItem (COMMA groupItem)* (GROUP_AS AS identifier)?)
     ;
 
 groupItem
-    : expression
+    : expression (KEY_AS identifier)?
     | LPAREN RPAREN
     | rollup
     | GROUPING SETS LPAREN groupingSet (COMMA groupingSet)* RPAREN
@@ -246,7 +248,8 @@ relationPrimary
     | LBRACE IDENTIFIER inner=relation RBRACE
     | CHANGES LPAREN changed=identifier RPAREN (SINCE arithmetic)? FOLLOW? alias=tableAlias?
     | UNNEST LPAREN source=path RPAREN alias=tableAlias? (AT ordinal=identifier)?
-    | source=path alias=tableAlias? (AT ordinal=identifier)?
+    | source=path subscript* alias=tableAlias? (AT ordinal=identifier)?
+    | (RANGED_VALUE | UNPIVOT_VALUE) operand alias=tableAlias? (AT ordinal=identifier)?
     ;
 
 tableAlias
@@ -286,8 +289,8 @@ in
         | SET_OPEN expressions? SET_CLOSE
         | QUERY_OPEN query RPAREN
         | PARAMETER
-        | collection
-    )
+        | collection subscript*
+        )
     ;
 
 between
@@ -320,6 +323,7 @@ castStep
 
 subscript
     : SUBSCRIPT_OPEN (low=arithmetic (COLON high=arithmetic?)? | COLON high=arithmetic?) RBRACKET pathStep*
+    | WILDCARD pathStep*
     ;
 
 collection
@@ -401,7 +405,7 @@ mapOrEscape
     ;
 
 mapEntry
-    : STRING COLON expression
+    : (STRING | COMPUTED_NAME arithmetic) COLON expression
     ;
 
 list
@@ -545,7 +549,11 @@ update
 
 updateClause
     : SET assignments
-    | REMOVE path (COMMA path)*
+    | REMOVE removal (COMMA removal)*
+    ;
+
+removal
+    : path subscript*
     ;
 
 assignments

@@ -40,7 +40,8 @@ final class CallBuilder {
     FunctionCall call(Token name, PartitaParser.ArgumentsContext arguments) {
         if (arguments.query() != null
                 && arguments.stop == arguments.RPAREN().getSymbol()
-                && source.text(name).equalsIgnoreCase("ARRAY")) {
+                && (source.text(name).equalsIgnoreCase("ARRAY")
+                        || Words.upperCase(source.text(name)).startsWith("COLL_"))) {
             Expression rows =
                     new ScalarSubquery(builders.queries().query(arguments.query()), source.position(arguments));
             return FunctionCall.of(builders.names().name(name), List.of(rows), source.position(name, arguments.stop));

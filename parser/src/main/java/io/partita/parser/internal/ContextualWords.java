@@ -83,7 +83,7 @@ final class ContextualWords {
                 }
             }
             case PartitaLexer.VALUE -> {
-                if (followsSelect(tokens, at) && beginsValue(tokens, at + 1)) {
+                if (isSelectValue(tokens, at)) {
                     tokens.setType(at, PartitaLexer.SELECT_VALUE);
                 }
             }
@@ -342,7 +342,10 @@ final class ContextualWords {
     }
 
     static boolean beginsQuery(int type) {
-        return type == PartitaLexer.SELECT || type == PartitaLexer.WITH || type == PartitaLexer.VALUES;
+        return type == PartitaLexer.SELECT
+                || type == PartitaLexer.PIVOT_QUERY
+                || type == PartitaLexer.WITH
+                || type == PartitaLexer.VALUES;
     }
 
     /**
@@ -364,6 +367,10 @@ final class ContextualWords {
                     PartitaLexer.RPAREN -> true;
             default -> false;
         };
+    }
+
+    static boolean isSelectValue(TokenList tokens, int at) {
+        return followsSelect(tokens, at) && beginsValue(tokens, at + 1);
     }
 
     private static boolean followsSelect(TokenList tokens, int at) {

@@ -75,6 +75,7 @@ final class ExpectationNames {
                         PartitaLexer.FIELDS_TO,
                         PartitaLexer.RESET_OPTIONS,
                         PartitaLexer.SIMILAR_TO,
+                        PartitaLexer.SUBSCRIPT_OPEN,
                         PartitaLexer.SEARCH)
                 .forEach(rest::remove);
         boolean operator = rest.contains(PartitaLexer.SLASH);
@@ -119,7 +120,7 @@ final class ExpectationNames {
         rest.remove(PartitaLexer.ARRAY_BRACKETS);
         rest.remove(PartitaLexer.MERGE_KEY);
         rest.remove(PartitaLexer.NEXT_VALUE);
-        IntStream.rangeClosed(PartitaLexer.AT_ZONE, PartitaLexer.UNPIVOT).forEach(rest::remove);
+        IntStream.rangeClosed(PartitaLexer.AT_ZONE, PartitaLexer.GROUP_AS).forEach(rest::remove);
         rest.remove(PartitaLexer.SEMICOLON);
     }
 

@@ -212,8 +212,26 @@ final class ExpressionBuilder {
         return step.parenthesized() == null ? value(step.getChild(1)) : parenthesized(step.parenthesized());
     }
 
-    /** {@code a[i]} and {@code a[i:j]}, with the steps after them. */
+    /** A value that begins at a token, with further subscripts and wildcards. */
+    Expression subscripted(Expression base, Token first, List<PartitaParser.SubscriptContext> steps) {
+        Expression value = base;
+        for (PartitaParser.SubscriptContext step : steps) {
+            value = subscript(value, step, source.position(first, step.stop));
+        }
+        return value;
+    }
+
+    /** {@code a[i]}, {@code a[i:j]} and wildcards, with the steps after them. */
     private Expression subscript(Expression base, PartitaParser.SubscriptContext step, Position position) {
+        if (step.WILDCARD() != null) {
+            return NestedBuilder.intoEach(
+                    NestedBuilder.wildcard(base, source.text(step.start).startsWith("["), position),
+                    List.of(),
+                    stepsAfter(step),
+                    position);
+        } else if (step.COLON() == null && NestedBuilder.hasWildcard(base, position)) {
+            return NestedBuilder.intoEach(base, bounds(step), stepsAfter(step), position);
+        }
         Expression element = call(
                 "SUBSCRIPT",
                 step.start,
@@ -242,14 +260,19 @@ final class ExpressionBuilder {
     }
 
     /** The value of an assignment, with the computed subscripts of its target. */
-    Expression assigned(PartitaParser.AssignmentContext context) {
+    Expression assigned(List<PartitaParser.SubscriptContext> steps, Expression value) {
         List<Expression> subscripts = new ArrayList<>();
-        for (PartitaParser.SubscriptContext step : context.subscript()) {
+        for (PartitaParser.SubscriptContext step : steps) {
+            if (step.WILDCARD() != null) {
+                throw source.failure(
+                        step.start,
+                        "a wildcard cannot be written; assign the whole value, as in SET a = ARRAY(SELECT … FROM t.a AS x)");
+            }
             List<Expression> bounds = bounds(step);
             subscripts.add(bounds.size() == 1 ? bounds.get(0) : new RowValue(bounds, source.position(step)));
             stepsAfter(step).forEach(literal -> subscripts.add(AssignedPart.subscript(literal)));
         }
-        return new AssignedPart(subscripts, expression(context.expression())).toExpression();
+        return new AssignedPart(subscripts, value).toExpression();
     }
 
     private Expression inZone(Expression time, PartitaParser.CastStepContext context, Position position) {

@@ -114,18 +114,6 @@ final class ForeignSpellings {
         }
     }
 
-    /** Outside of PostgreSQL's dialect, a subscript is computed only within {@code POSTGRESQL(…)}. */
-    static void keepSubscriptsConstant(TokenList tokens) {
-        for (int at = 0; at < tokens.size(); at++) {
-            if (tokens.type(at + 1) == PartitaLexer.LPAREN
-                    && tokens.get(at).getText().equalsIgnoreCase("POSTGRESQL")) {
-                return;
-            } else if (tokens.type(at) == PartitaLexer.SUBSCRIPT_OPEN) {
-                tokens.setType(at, PartitaLexer.LBRACKET);
-            }
-        }
-    }
-
     private TokenList reduce() {
         boolean namesSchema = false;
         for (int at = 0; at < tokens.size(); at++) {

@@ -2,12 +2,15 @@ package io.partita.parser.internal;
 
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.RowValue;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.GroupItem;
 import io.partita.parser.syntax.Query.GroupKeys;
 import io.partita.parser.syntax.Query.GroupingSets;
 import io.partita.parser.syntax.Query.Rollup;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What stands in GROUP BY. */
@@ -20,8 +23,21 @@ final class GroupBuilder {
         this.builders = builders;
     }
 
-    GroupItem item(PartitaParser.GroupItemContext context) {
-        if (context.rollup() != null) {
+    List<GroupItem> items(PartitaParser.GroupByContext context) {
+        return Stream.concat(
+                        context.groupItem().stream().map(this::item),
+                        Stream.ofNullable(context.identifier())
+                                .map(name -> new Query.GroupAs(visible(name), source.position(name))))
+                .toList();
+    }
+
+    private GroupItem item(PartitaParser.GroupItemContext context) {
+        if (context.KEY_AS() != null) {
+            return new Query.NamedKey(
+                    builders.expressions().expression(context.expression()),
+                    visible(context.identifier()),
+                    source.position(context));
+        } else if (context.rollup() != null) {
             return rollup(context.rollup());
         } else if (context.GROUPING() != null) {
             return new GroupingSets(
@@ -49,5 +65,11 @@ final class GroupBuilder {
         return context.rollup() == null
                 ? keys(context.expression(), source.position(context))
                 : rollup(context.rollup());
+    }
+
+    private Identifier visible(PartitaParser.IdentifierContext context) {
+        Identifier name = builders.aliases().name(context);
+        builders.queries().scope().add(name);
+        return name;
     }
 }

@@ -18,6 +18,7 @@ import io.partita.parser.syntax.Expression.TemporalField;
 import io.partita.parser.syntax.Expression.TemporalKind;
 import io.partita.parser.syntax.Expression.TemporalLiteral;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import java.math.BigDecimal;
@@ -180,6 +181,9 @@ final class LiteralBuilder {
         if (context.IDENTIFIER() != null) {
             return escape(context.IDENTIFIER().getSymbol(), context);
         }
+        if (context.mapEntry().stream().anyMatch(entry -> entry.start.getType() == PartitaParser.COMPUTED_NAME)) {
+            return computedMap(context);
+        }
         List<MapEntry> entries = new ArrayList<>();
         for (PartitaParser.MapEntryContext entry : context.mapEntry()) {
             entries.add(new MapEntry(
@@ -188,6 +192,18 @@ final class LiteralBuilder {
                     source.position(entry)));
         }
         return new MapLiteral(entries, source.position(context));
+    }
+
+    private Expression computedMap(PartitaParser.MapOrEscapeContext context) {
+        List<Expression> entries = context.mapEntry().stream()
+                .map(entry -> NestedBuilder.entry(
+                        entry.arithmetic() == null
+                                ? new StringLiteral(unquote(source.text(entry.start)), source.position(entry.start))
+                                : builders.expressions().arithmetic(entry.arithmetic()),
+                        builders.expressions().expression(entry.expression())))
+                .toList();
+        Position at = source.position(context);
+        return NestedForm.MAP_OF_ENTRIES.call(List.of(new ListLiteral(entries, at)), at);
     }
 
     /** JDBC's {@code CONVERT(value, SQL_INTEGER)} is a cast. The prefix of the type is optional. */

@@ -120,6 +120,7 @@ final class Nesting {
                     PartitaLexer.RPAREN,
                     PartitaLexer.RBRACKET,
                     PartitaLexer.RBRACE,
+                    PartitaLexer.WILDCARD,
                     PartitaLexer.SET_CLOSE,
                     PartitaLexer.NULL,
                     PartitaLexer.MISSING,

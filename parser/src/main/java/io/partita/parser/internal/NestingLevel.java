@@ -76,6 +76,7 @@ final class NestingLevel {
             case PartitaLexer.OR, PartitaLexer.WHEN, PartitaLexer.THEN, PartitaLexer.ELSE, PartitaLexer.ON ->
                 separate();
             case PartitaLexer.SELECT,
+                    PartitaLexer.PIVOT_QUERY,
                     PartitaLexer.WHERE,
                     PartitaLexer.GROUP,
                     PartitaLexer.HAVING,
@@ -94,7 +95,8 @@ final class NestingLevel {
                     PartitaLexer.SLASH,
                     PartitaLexer.PERCENT,
                     PartitaLexer.DOUBLE_COLON,
-                    PartitaLexer.SUBSCRIPT_OPEN -> withinTerm();
+                    PartitaLexer.SUBSCRIPT_OPEN,
+                    PartitaLexer.WILDCARD -> withinTerm();
             default -> {
                 if (isOperator(tokens.type(at))) {
                     endSum();

@@ -205,7 +205,15 @@ final class PredicateBuilder {
             return new InCollection(tested, list, negated, position);
         }
         if (context.collection() != null) {
-            return new InCollection(tested, builders.expressions().collection(context.collection()), negated, position);
+            return new InCollection(
+                    tested,
+                    builders.expressions()
+                            .subscripted(
+                                    builders.expressions().collection(context.collection()),
+                                    context.collection().start,
+                                    context.subscript()),
+                    negated,
+                    position);
         }
         return new InList(tested, builders.expressions().optional(context.expressions()), negated, position);
     }

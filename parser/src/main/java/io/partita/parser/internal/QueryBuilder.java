@@ -5,7 +5,7 @@ import io.partita.parser.syntax.Expression.NumberLiteral;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.RowValue;
 import io.partita.parser.syntax.Hint;
-import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.AllColumns;
@@ -67,6 +67,17 @@ final class QueryBuilder {
 
     /** The query up to its locking clause. */
     Query unlocked(PartitaParser.QueryContext context) {
+        if (context.body.start.getType() != PartitaParser.PIVOT_QUERY) {
+            return clauses(context);
+        }
+        if (context.body.getChildCount() > 1 || context.body.queryTerm(0).getChildCount() > 1) {
+            throw source.failure(
+                    context.body.start, "beside UNION, INTERSECT or EXCEPT, a PIVOT stands in parentheses");
+        }
+        return Query.of(NestedBuilder.pivot(clauses(context)));
+    }
+
+    private Query clauses(PartitaParser.QueryContext context) {
         PartitaParser.WithContext with = context.tables;
         PartitaParser.LimitsContext bounds = context.bounds;
         return new Query(
@@ -276,33 +287,41 @@ final class QueryBuilder {
         return within(new VisibleTables(scope), () -> selectInScope(context));
     }
 
-    /** FROM comes first: its names are seen in all other clauses. */
+    /** FROM and GROUP BY come first: their names are seen in the other clauses. */
     private Select selectInScope(PartitaParser.SelectContext context) {
         Optional<Relation> from = context.source == null
                 ? Optional.empty()
                 : Optional.of(builders.relations().from(context.source));
+        List<GroupItem> groups = groups(context.groups);
         return new Select(
                 hints(context.hinted),
                 context.quantifier != null && context.quantifier.getType() == PartitaParser.DISTINCT,
                 context.first == null ? List.of() : builders.expressions().expressions(context.first.expressions()),
-                context.output == null ? List.of() : items(context.output),
-                optional(context.value),
+                outputs(context),
+                context.name == null ? optional(context.value) : Optional.empty(),
                 from,
                 where(context.condition),
-                groups(context.groups),
+                groups,
                 context.groupCondition == null ? Optional.empty() : optional(context.groupCondition.expression()),
                 windows(context.named),
                 context.kept == null ? Optional.empty() : optional(context.kept.expression()),
                 source.position(context));
     }
 
+    private List<SelectItem> outputs(PartitaParser.SelectContext context) {
+        if (context.name != null) {
+            return NestedBuilder.onlyItem(NestedBuilder.entry(
+                    builders.expressions().expression(context.name),
+                    builders.expressions().expression(context.value)));
+        }
+        return context.output == null ? List.of() : items(context.output);
+    }
+
     private List<GroupItem> groups(PartitaParser.@Nullable GroupByContext context) {
         if (context != null && context.ALL() != null) {
             return List.of(new Query.AllKeys(source.position(context)));
         }
-        return context == null
-                ? List.of()
-                : context.groupItem().stream().map(builders.groups()::item).toList();
+        return context == null ? List.of() : builders.groups().items(context);
     }
 
     Optional<Expression> where(PartitaParser.@Nullable WhereContext context) {
@@ -340,7 +359,7 @@ final class QueryBuilder {
             return new Output(expression, Optional.empty(), position);
         }
         if (context.DOT_STAR() != null) {
-            return new AllColumns(Optional.of(qualifier(context, expression)), position);
+            return star(context, expression, position);
         }
         String word = context.bareAlias() == null ? "" : Words.upperCase(source.text(context.stop));
         if (word.equals("ISNULL") || word.equals("NOTNULL")) {
@@ -351,12 +370,23 @@ final class QueryBuilder {
         return new Output(expression, Optional.of(builders.names().name(context.stop)), position);
     }
 
-    private Identifier qualifier(PartitaParser.SelectItemContext context, Expression expression) {
+    private SelectItem star(PartitaParser.SelectItemContext context, Expression expression, Position position) {
         boolean name = context.expression().start == context.expression().stop;
         if (name && expression instanceof PathExpression path) {
-            return path.root();
+            return new AllColumns(Optional.of(path.root()), position);
+        } else if (NestedBuilder.hasWildcard(expression, position)) {
+            return new Output(NestedBuilder.wildcard(expression, false, position), Optional.empty(), position);
+        } else if (expression instanceof PathExpression path
+                ? !path.steps().isEmpty()
+                : expression instanceof Expression.StepInto
+                        || expression instanceof Expression.MapLiteral
+                        || (expression instanceof Expression.FunctionCall call
+                                && call.name().text().equals("SUBSCRIPT"))) {
+            return new Output(
+                    NestedForm.MEMBER_COLUMNS.call(List.of(expression), position), Optional.empty(), position);
         }
-        throw source.failure(context.DOT_STAR().getSymbol(), "only the name of a table can stand before .*");
+        throw source.failure(
+                context.DOT_STAR().getSymbol(), "only the name of a table or the path of a map can stand before .*");
     }
 
     List<SortItem> orderBy(PartitaParser.@Nullable OrderByContext context) {

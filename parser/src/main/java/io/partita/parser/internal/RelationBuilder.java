@@ -118,7 +118,7 @@ final class RelationBuilder {
                 && context.columnNames() == null
                 && call.arguments().size() == 1
                 && call.arguments().get(0) instanceof PathExpression path) {
-            return unnested(path, alias(context.alias), context);
+            return unnested(Relation.Ranging.UNNEST, path, context);
         } else if (context.ordinal != null) {
             throw source.failure(
                     context.AT().getSymbol(),
@@ -145,10 +145,25 @@ final class RelationBuilder {
         if (context.inner != null) {
             return nested(context);
         }
+        if (context.source == null) {
+            return unnested(
+                    context.UNPIVOT_VALUE() == null ? Relation.Ranging.BARE : Relation.Ranging.UNPIVOT,
+                    builders.expressions().operand(context.operand()),
+                    context);
+        }
         PathExpression path = builders.names().path(context.source);
-        Optional<Identifier> alias = alias(context.alias);
-        boolean unnest = context.start.getType() == PartitaParser.UNNEST || isNested(path);
-        return unnest ? unnested(path, alias, context) : table(path, alias, context);
+        if (context.start.getType() == PartitaParser.UNNEST) {
+            return unnested(Relation.Ranging.UNNEST, path, context);
+        }
+        boolean isValue = isNested(path)
+                || !context.subscript().isEmpty()
+                || (context.ordinal != null && builders.queries().scope().sees(path.root()));
+        return isValue
+                ? unnested(
+                        Relation.Ranging.BARE,
+                        builders.expressions().subscripted(path, context.start, context.subscript()),
+                        context)
+                : table(path, alias(context.alias), context);
     }
 
     private Relation changes(PartitaParser.RelationPrimaryContext context) {
@@ -168,11 +183,11 @@ final class RelationBuilder {
     }
 
     private Unnested unnested(
-            PathExpression path, Optional<Identifier> alias, PartitaParser.RelationPrimaryContext context) {
+            Relation.Ranging ranging, Expression value, PartitaParser.RelationPrimaryContext context) {
+        Optional<Identifier> alias = visible(context.alias);
         Optional<Identifier> at = Optional.ofNullable(context.ordinal).map(builders.names()::name);
-        alias.ifPresent(builders.queries().scope()::add);
         at.ifPresent(builders.queries().scope()::add);
-        return new Unnested(path, alias, at, source.position(context));
+        return new Unnested(ranging, value, alias, at, source.position(context));
     }
 
     private TableReference table(

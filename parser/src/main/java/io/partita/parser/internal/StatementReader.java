@@ -43,12 +43,13 @@ public final class StatementReader {
             NumberedParameters.refuseMixed(source, tokens);
             ForeignSpellings.readMissingAsName(tokens);
             ForeignSpellings.readJsonObjectAsName(tokens);
-        } else {
-            ForeignSpellings.keepSubscriptsConstant(tokens);
         }
         Statement foreign = isSql ? ForeignStatements.recognize(source, tokens) : null;
         if (foreign != null) {
             return foreign;
+        }
+        if (isSql) {
+            tokens = NestedWords.resolve(tokens);
         }
         new TokenScan(source, tokens, maximumDepth).run();
         return new Builders(source, tokens, spelling).statements().text(Grammar.parse(source, tokens));

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.RuleContext;
@@ -178,11 +179,22 @@ final class TokenList implements TokenStream {
 
     /** The same without the tokens at some indexes. */
     TokenList without(BitSet dropped) {
-        List<CommonToken> kept = new ArrayList<>(tokens.length);
+        return withMarks(Map.of(), dropped);
+    }
+
+    /** The remaining tokens with marks among them, which tell the grammar what follows. The map has their types by the index of the next token. */
+    TokenList withMarks(Map<Integer, Integer> marks, BitSet dropped) {
+        List<CommonToken> all = new ArrayList<>(tokens.length + marks.size());
         for (int at = dropped.nextClearBit(0); at < tokens.length; at = dropped.nextClearBit(at + 1)) {
-            tokens[at].setTokenIndex(kept.size());
-            kept.add(tokens[at]);
+            if (marks.containsKey(at)) {
+                CommonToken mark = new CommonToken(tokens[at]);
+                mark.setType(marks.get(at));
+                mark.setTokenIndex(all.size());
+                all.add(mark);
+            }
+            tokens[at].setTokenIndex(all.size());
+            all.add(tokens[at]);
         }
-        return new TokenList(lexer, kept.toArray(CommonToken[]::new));
+        return new TokenList(lexer, all.toArray(CommonToken[]::new));
     }
 }

@@ -272,17 +272,28 @@ final class WriteBuilder {
         List<UpdateClause> clauses = new ArrayList<>();
         for (PartitaParser.UpdateClauseContext context : contexts) {
             clauses.addAll(assignments(context.assignments()));
-            for (PartitaParser.PathContext path : context.path()) {
-                clauses.add(new RemoveClause(builders.names().path(path), source.position(path)));
-            }
+            context.removal().forEach(removal -> clauses.add(removal(removal)));
         }
         return clauses;
+    }
+
+    /** Only a value can carry computed subscripts, so their removal is an assignment of MISSING. */
+    private UpdateClause removal(PartitaParser.RemovalContext context) {
+        Expression.PathExpression path = builders.names().path(context.path());
+        Position at = source.position(context);
+        return context.subscript().isEmpty()
+                ? new RemoveClause(path, at)
+                : new SetClause(
+                        path,
+                        builders.expressions().assigned(context.subscript(), new Expression.MissingLiteral(at)),
+                        at);
     }
 
     /** {@code a = 1}, or {@code (a, b) = (1, 2)}, which is one for each path. */
     private Stream<SetClause> assignments(PartitaParser.AssignmentContext context) {
         if (context.expression() != null) {
-            Expression value = builders.expressions().assigned(context);
+            Expression value = builders.expressions()
+                    .assigned(context.subscript(), builders.expressions().expression(context.expression()));
             return Stream.of(new SetClause(builders.names().path(context.path(0)), value, source.position(context)));
         }
         List<Expression> values = context.query() == null

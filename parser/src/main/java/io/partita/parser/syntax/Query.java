@@ -178,6 +178,12 @@ public record Query(
         }
     }
 
+    /** {@code GROUP BY key AS name}. */
+    public record NamedKey(Expression key, Identifier name, Position position) implements GroupItem {}
+
+    /** {@code GROUP AS name} after the keys: the name stands for the list of the rows of a group. */
+    public record GroupAs(Identifier name, Position position) implements GroupItem {}
+
     /** {@code GROUP BY ALL}: the items of the SELECT that have no aggregate. */
     public record AllKeys(Position position) implements GroupItem {}
 

@@ -23,10 +23,17 @@ public sealed interface Relation extends Node {
         }
     }
 
-    /** {@code t.items AS x AT i}: the elements of a nested list or map, beside the row that holds them. */
+    /** {@code t.items AS x AT i}: the parts of a value, beside the row that holds it. */
     record Unnested(
-            Expression.PathExpression path, Optional<Identifier> alias, Optional<Identifier> at, Position position)
+            Ranging ranging, Expression source, Optional<Identifier> alias, Optional<Identifier> at, Position position)
             implements Relation {}
+
+    /** The word before a value in FROM. It decides what a value that is no list yields. */
+    enum Ranging {
+        BARE,
+        UNNEST,
+        UNPIVOT
+    }
 
     /** {@code GENERATE_SERIES(1, 3) WITH ORDINALITY AS x (a, n)}, and UNNEST in the same form. */
     record TableFunction(

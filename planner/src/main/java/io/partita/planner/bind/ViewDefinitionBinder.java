@@ -56,11 +56,15 @@ public final class ViewDefinitionBinder {
                 View.dialectAt(
                         binding.text(),
                         create.query().position().offset(),
-                        binding.options().dialect()));
+                        binding.options().dialect()),
+                View.editionAt(
+                        binding.text(),
+                        create.query().position().offset(),
+                        binding.options().edition()));
     }
 
     /** @param source the text to which the positions of the query refer */
-    private Plan.CreatingView create(CreateView create, String source, SessionOptions.Dialect dialect) {
+    private Plan.CreatingView create(CreateView create, String source, SessionOptions.Dialect dialect, int edition) {
         Identifier name = create.view();
         if (create.orReplace() && create.ifNotExists()) {
             throw BindingRefusals.invalid(
@@ -87,20 +91,23 @@ public final class ViewDefinitionBinder {
                     query);
         }
         OpenViews views = OpenViews.none().with(stored);
-        checkNames(create, bound(create, source, dialect, views));
+        checkNames(
+                create,
+                bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views));
+        String mark = edition > 1 && views.ofEdition().contains(stored) ? View.markOf(edition) : "";
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
-        View view = new View(stored, nameCase, columns, text, List.copyOf(views.tables()), Instant.EPOCH);
+        View view = new View(stored, nameCase, columns, mark + text, List.copyOf(views.tables()), Instant.EPOCH);
         List<SqlTable> tables =
                 view.tables().stream().map(binding.catalog()::table).toList();
         return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
     }
 
-    private BoundView bound(CreateView create, String source, SessionOptions.Dialect dialect, OpenViews views) {
+    private BoundView bound(CreateView create, String source, SessionOptions options, OpenViews views) {
         Binding inner = new Binding(
                 source,
                 binding.catalog(),
-                binding.options().withDialect(dialect),
+                options,
                 new ParameterSlots(),
                 Literals.FIXED,
                 views,
@@ -172,12 +179,12 @@ public final class ViewDefinitionBinder {
         }
         CreateView copy =
                 new CreateView(false, false, rename.name(), ViewBinder.names(view), ViewBinder.parse(view), position);
-        return new Plan.RenamingView(view, create(copy, view.query(), view.dialect()));
+        return new Plan.RenamingView(view, create(copy, view.query(), view.dialect(), view.edition()));
     }
 
     /** A view reads another if binding it within the other makes a cycle. */
     public static boolean reads(View reader, View read, SqlCatalog catalog) {
-        Binding outer = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        Binding outer = outsideStatements(catalog);
         try {
             new ViewBinder(outer.within(read, List.of()), ViewQueryBinder::bind).bind(reader, Position.NONE, List.of());
             return false;
@@ -207,9 +214,17 @@ public final class ViewDefinitionBinder {
         return new DefinedNames(binding.catalog(), binding.warnings()::add);
     }
 
+    /** The statement that creates a view with its present meaning, in a session of any edition. */
+    public static String portableStatement(View view, SqlCatalog catalog) {
+        Binding binding = outsideStatements(catalog);
+        new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
+        boolean needsMark = view.edition() == 1 && binding.views().ofEdition().contains(view.name());
+        return (needsMark ? view.rewritten(View.markOf(1) + view.query(), view.tables(), null) : view).statement();
+    }
+
     /** The tables that a view reads now, through views that were replaced too; of a broken view, those that it read. */
     public static List<String> tables(View view, SqlCatalog catalog) {
-        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        Binding binding = outsideStatements(catalog);
         try {
             new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
             return List.copyOf(binding.views().tables());
@@ -225,7 +240,7 @@ public final class ViewDefinitionBinder {
      * @throws QueryException if the view cannot be read any more
      */
     public static List<Column> columns(View view, SqlCatalog catalog) {
-        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        Binding binding = outsideStatements(catalog);
         BoundView bound = new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
         if (bound instanceof BoundView.OfItems items && items.isOpen()) {
             return catalog.withSample(items.query().table()).columns().stream()
@@ -242,7 +257,7 @@ public final class ViewDefinitionBinder {
 
     /** The columns of which a view makes the primary keys of its items; none if it is no entity, or cannot be read. */
     public static List<String> primaryKey(View view, SqlCatalog catalog) {
-        Binding binding = new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
+        Binding binding = outsideStatements(catalog);
         try {
             if (new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of())
                             instanceof BoundView.OfItems items
@@ -263,5 +278,9 @@ public final class ViewDefinitionBinder {
                 .filter(declared -> declared.type() == column.type())
                 .map(declared -> declared.inView(column.label()))
                 .orElseGet(() -> Column.ofView(column));
+    }
+
+    private static Binding outsideStatements(SqlCatalog catalog) {
+        return new Binding("", catalog, SessionOptions.DEFAULT, new ParameterSlots(), Literals.FIXED);
     }
 }

@@ -2,7 +2,6 @@ package io.partita.planner.dump;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.planner.bind.ViewDefinitionBinder;
-import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryException;
@@ -39,8 +38,9 @@ final class DumpedViews {
         if (!visited.add(view.name())) {
             return;
         }
+        String statement;
         try {
-            List<Column> unused = catalog.columns(view);
+            statement = ViewDefinitionBinder.portableStatement(view, catalog);
         } catch (QueryException broken) {
             if (broken.getCause() instanceof StoreException) {
                 throw broken;
@@ -58,6 +58,6 @@ final class DumpedViews {
                 add(other);
             }
         }
-        statements.add(view.statement());
+        statements.add(statement);
     }
 }

@@ -23,6 +23,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One statement while it is bound.
@@ -94,7 +95,7 @@ public record Binding(
         return new Binding(
                 view.query(),
                 catalog,
-                options.withDialect(view.dialect()),
+                options.withDialect(view.dialect()).withEdition(view.edition()),
                 new ParameterSlots(),
                 Literals.FIXED,
                 views.with(view.name()),
@@ -118,6 +119,18 @@ public record Binding(
             warnings.add(Warning.ofEdition(difference));
         }
         return has(meaning);
+    }
+
+    /**
+     * As {@link #hasOrWarns}, for a meaning of queries. A view keeps it, so the edition of its reader makes no difference.
+     *
+     * @param difference null if the statement is not known to have another result
+     */
+    public boolean dependsOn(Meaning meaning, @Nullable String difference) {
+        if (!views.isEmpty() && (has(meaning) || options.precedes(meaning))) {
+            views.ofEdition().add(views.names().get(views.names().size() - 1));
+        }
+        return difference == null || !views.isEmpty() ? has(meaning) : hasOrWarns(meaning, difference);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables grows as the statement is bound; shared by all levels
  * @param derived the views that have turned out to be derived tables; shared, too
  * @param opened all views so far; shared, too
+ * @param ofEdition the views whose query has another meaning in another edition
  * @param traced receives the form of each expression of the outermost view; usually null
  */
 public record OpenViews(
@@ -25,16 +26,17 @@ public record OpenViews(
         Set<String> tables,
         Set<String> derived,
         Set<String> opened,
+        Set<String> ofEdition,
         @Nullable Map<Expression, ValueForm> traced) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), null);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), null);
     }
 
     public static OpenViews tracing(Map<Expression, ValueForm> forms) {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), forms);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), forms);
     }
 
     /**
@@ -56,7 +58,7 @@ public record OpenViews(
                             + "; let some of them read the tables themselves");
         }
         opened.add(name);
-        return new OpenViews(List.copyOf(longer), tables, derived, opened, names.isEmpty() ? traced : null);
+        return new OpenViews(List.copyOf(longer), tables, derived, opened, ofEdition, names.isEmpty() ? traced : null);
     }
 
     public boolean isEmpty() {

@@ -38,6 +38,16 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
         List<Expression> arguments = call.arguments();
         boolean hasTwo = arguments.size() == 2;
         return switch (name) {
+            case "COLL_COUNT", "COLL_SUM", "COLL_AVG", "COLL_MIN", "COLL_MAX", "COLL_EVERY", "COLL_ANY", "COLL_SOME" ->
+                as(
+                        call,
+                        name,
+                        arguments.stream()
+                                .map(each -> each instanceof Expression.ScalarSubquery query
+                                                && NestedBinder.selectsValues(query.query())
+                                        ? of("ARRAY", each)
+                                        : NestedBinder.bagAsList(each))
+                                .toList());
             case "ARRAY_LENGTH" -> hasTwo ? as(call, "ARRAY_UPPER", arguments) : call;
             case "TO_JSONB", "ROW_TO_JSON", "JSONB_BUILD_OBJECT", "JSONB_BUILD_ARRAY" ->
                 as(call, name, withRows(arguments));

@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.LongSum;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.context.Binding;
@@ -204,6 +205,8 @@ public final class ExpressionBinder {
             return new Scalar.Missing();
         } else if (expression instanceof Expression.FunctionCall call && LongSum.is(call)) {
             return longSum(call.arguments());
+        } else if (expression instanceof Expression.FunctionCall call && NestedForm.of(call) != null) {
+            return new NestedBinder(this, scope).bind(NestedForm.of(call), call);
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
             return new RowText(this, scope)
                     .of(call.arguments().get(0), bind(call.arguments().get(0)));
@@ -285,6 +288,13 @@ public final class ExpressionBinder {
         }
     }
 
+    /** Warns if a value that gets a computed subscript is an array of a SQL table. */
+    public void warnOfComputedSubscript(Scalar base) {
+        if (isSqlArray(base) && declaredType(base) != null) {
+            binding.warnings().add(Subscripts.COMPUTED);
+        }
+    }
+
     /** The lists of document tables are those of PartiQL. */
     public boolean isSqlArray(Scalar value) {
         return types.of(value) == SqlType.LIST && (types.attribute(value) == null || declaredType(value) != null);
@@ -317,7 +327,9 @@ public final class ExpressionBinder {
             return times.extract(extract);
         } else if (expression instanceof Expression.StepInto step) {
             Scalar base = bind(step.base());
-            warnOfSubscript(base, step.steps().get(0));
+            if (NestedForm.of(step.base()) == null) {
+                warnOfSubscript(base, step.steps().get(0));
+            }
             return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());
         }
         if (expression instanceof Expression.ScalarSubquery) {

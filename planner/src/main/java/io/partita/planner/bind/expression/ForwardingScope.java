@@ -95,4 +95,9 @@ public abstract class ForwardingScope implements Scope {
     public @Nullable SqlTable tableCalled(Identifier name) {
         return scope.tableCalled(name);
     }
+
+    @Override
+    public DocumentPlace place(Scalar leaf) {
+        return scope.place(leaf);
+    }
 }

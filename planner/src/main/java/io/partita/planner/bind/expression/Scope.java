@@ -118,4 +118,9 @@ public interface Scope {
     default Scalar subquery(Expression expression) {
         throw BindingRefusals.notYet("subqueries outside of a SELECT are", expression.position());
     }
+
+    /** Where the value of an attribute or a field lies within the items of its table. */
+    default DocumentPlace place(Scalar leaf) {
+        return DocumentPlace.UNKNOWN;
+    }
 }

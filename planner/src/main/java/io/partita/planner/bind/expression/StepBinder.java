@@ -124,15 +124,26 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
     /** {@code a[i]} and {@code a[i:j]}. */
     private Scalar computed(FunctionCall call) {
         List<Scalar> operands = expressions.bindAll(call.arguments());
-        if (operands.size() == 2 && isJson(operands.get(0))) {
+        if (operands.size() == 2
+                && isJson(operands.get(0))
+                && expressions.binding().has(Meaning.JSON_VALUES)) {
             return expressions.documents().result(member(operands.get(0), operands.get(1)));
         } else if (!isArray(operands.get(0))) {
+            if (operands.size() == 2) {
+                return step(operands);
+            }
             throw new QueryException(
                     QueryErrorCode.SYNTAX,
-                    "a subscript is a whole number from 0 or a text, unless it is one of an array in the dialect postgresql; use ELEMENT_AT or ARRAY_SLICE, which count from 1",
+                    "only an array in the dialect postgresql has slices; use ARRAY_SLICE, which counts from 1",
                     call.name().position());
         }
         return operands.size() == 2 ? element(operands.get(0), operands.get(1)) : call("ARRAY_SLICE", operands);
+    }
+
+    /** PartiQL's subscript: a name within a map, or a place from 0. */
+    private Scalar step(List<Scalar> operands) {
+        expressions.warnOfComputedSubscript(operands.get(0));
+        return new Scalar.Call(ScalarFunctions.STEP, operands);
     }
 
     /** The further subscripts of an array of several dimensions have the type of the first. */

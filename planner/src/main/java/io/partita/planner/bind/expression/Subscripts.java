@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Brackets after a name or a value, which mean one thing in a path of PartiQL and another with the arrays of SQL. */
 final class Subscripts {
+    static final Warning COMPUTED =
+            new Warning(Warning.SUBSCRIPT, "subscripts count from 0; ELEMENT_AT(list, n) counts from 1");
+
     private Subscripts() {}
 
     /** Reads {@code ARRAY[1]} and {@code ARRAY['a']} as lists, unless a column has that name. Returns any other expression unchanged. */

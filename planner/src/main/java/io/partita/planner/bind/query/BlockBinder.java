@@ -15,6 +15,7 @@ import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.TimeComparison;
@@ -73,7 +74,8 @@ final class BlockBinder {
         if (!select.groupBy().isEmpty() && select.groupBy().get(0) instanceof Query.AllKeys) {
             groupByItems();
         } else {
-            new GroupingSetsBinder(groups, this::key).bind(select.groupBy());
+            new GroupingSetsBinder(groups, this::key)
+                    .bind(new GroupNames(scope, expressions).declare(select.groupBy()));
         }
         groups.allow(Allowed.AGGREGATES_AND_WINDOWS, "SELECT");
         List<Item> items = items();
@@ -183,16 +185,25 @@ final class BlockBinder {
         }
         List<Item> items = new ArrayList<>();
         for (SelectItem item : select.items()) {
-            if (item instanceof AllColumns star) {
-                items.addAll(star(star));
-            } else {
-                items.add(item((Output) item));
-            }
+            items.addAll(columns(item));
         }
         return items;
     }
 
+    private List<Item> columns(SelectItem item) {
+        return new MemberColumns(scope, expressions)
+                .of(item)
+                .orElseGet(() -> item instanceof AllColumns star ? star(star) : List.of(item((Output) item)));
+    }
+
     private List<Item> star(AllColumns star) {
+        List<Expression> names = star.qualifier().isEmpty() ? GroupNames.ofStar(select.groupBy()) : List.of();
+        if (!names.isEmpty()) {
+            return names.stream()
+                    .map(name -> item(new Output(name, Optional.empty(), name.position())))
+                    .toList();
+        }
+
         List<FromSource> sources =
                 star.qualifier().map(name -> List.of(scope.source(name))).orElse(scope.sources());
         if (sources.isEmpty()) {
@@ -229,17 +240,21 @@ final class BlockBinder {
         Scalar scalar = expressions.bind(output.expression());
         Optional<Identifier> alias = expressions.alias(output);
         String label = alias.map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
+        ColumnDescription described = scope.origin(scalar)
+                .map(column -> column.as(label))
+                .orElseGet(() -> SelectListBinder.withPath(
+                        types.describe(label, scalar), output.expression(), scalar, expressions));
         return new Item(
                 scalar,
-                scope.origin(scalar)
-                        .map(column -> column.as(label))
-                        .orElseGet(() -> SelectListBinder.withPath(
-                                types.describe(label, scalar), output.expression(), scalar, expressions)),
+                SelectListBinder.withMemberType(
+                        described, output.expression(), DocumentPlace.of(scalar, scope), binding),
                 alias);
     }
 
     private String label(Expression expression, Scalar scalar) {
-        if (expression instanceof PathExpression && scalar instanceof Scalar.Column column) {
+        if (expression instanceof PathExpression path
+                && !scope.isNameOfGroup(path.root())
+                && scalar instanceof Scalar.Column column) {
             String known = scope.describe(column).label();
             if (!known.isEmpty()) {
                 return known;
@@ -254,8 +269,8 @@ final class BlockBinder {
 
     private void groupByItems() {
         for (SelectItem item : select.items()) {
-            if (item instanceof AllColumns star) {
-                star(star).forEach(column -> groups.addKey(column.scalar()));
+            if (item instanceof AllColumns || MemberColumns.isStar(item)) {
+                columns(item).forEach(column -> groups.addKey(column.scalar()));
             } else if (item instanceof Output output
                     && !Operands.anyMatch(output.expression(), SingleTableQuery::combinesRows)) {
                 Optional.of(expressions.bind(output.expression()))

@@ -16,6 +16,7 @@ import io.partita.planner.bind.bound.BoundQuery;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.table.IndexNames;
 import io.partita.planner.bind.view.BoundView;
@@ -89,15 +90,15 @@ final class FromBinder {
         if (relation instanceof TableReference table) {
             return table(table);
         } else if (relation instanceof Derived derived) {
-            Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
-            return columns(name, relations.open(derived.query(), outer).renamed(derived.columns(), binding));
+            return derived(derived);
         } else if (relation instanceof Relation.Changes changes) {
             return changes(changes);
         } else if (relation instanceof Join join) {
             return join(LateralBinder.leftDeep(join));
         } else if (relation instanceof Relation.TableFunction function) {
             return laterals.function(function, FromBinder::oneRow, false);
-        } else if (relation instanceof Relation.Unnested unnested && outer != null) {
+        } else if (relation instanceof Relation.Unnested unnested
+                && (outer != null || !(unnested.source() instanceof Expression.PathExpression))) {
             return laterals.path(unnested, FromBinder::oneRow, false);
         } else if (relation instanceof Relation.Pivot pivot) {
             return source(new PivotBinder(pivot.input(), query -> relations.bind(query, outer)).derived(pivot));
@@ -106,6 +107,19 @@ final class FromBinder {
         }
         throw BindingRefusals.invalid(
                 "a list or map stands behind the table that holds it: FROM t, t.list AS x", relation.position());
+    }
+
+    private Supplier<BoundRelation> derived(Derived derived) {
+        Identifier name = derived.alias().orElse(new Identifier("", true, derived.position()));
+        BoundRelation.Query query = relations.open(derived.query(), outer).renamed(derived.columns(), binding);
+        if (derived.alias().isEmpty()
+                || !derived.columns().isEmpty()
+                || !SubqueryBinder.isCollection(derived.query(), binding)) {
+            return columns(name, query);
+        }
+        scope.add(new FromSource.OfValues(
+                name, List.of(query.columns().get(0).as(name.text())), List.of(0), DocumentPlace.UNKNOWN, false));
+        return query::relation;
     }
 
     private Supplier<BoundRelation> table(TableReference reference) {
@@ -191,8 +205,10 @@ final class FromBinder {
         int earlier = scope.sources().size();
         Supplier<BoundRelation> left = source(join.left());
         int leftSources = scope.sources().size();
-        if (LateralBinder.seesLeft(laterals.orFunction(join.right()))) {
-            Supplier<BoundRelation> joined = laterals.join(join, left);
+        Relation meant = laterals.orFunction(join.right());
+        if (LateralBinder.seesLeft(meant)) {
+            Supplier<BoundRelation> joined =
+                    laterals.join(new Join(join.kind(), join.left(), meant, join.condition(), join.position()), left);
             markOptional(kind(join), earlier, leftSources);
             return joined;
         }

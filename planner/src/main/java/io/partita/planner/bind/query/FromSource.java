@@ -10,6 +10,7 @@ import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.bind.table.ViewOutputs;
@@ -90,6 +91,10 @@ abstract sealed class FromSource {
         return null;
     }
 
+    DocumentPlace place(int column) {
+        return DocumentPlace.UNKNOWN;
+    }
+
     /** All columns that are known, for a star. */
     abstract List<Integer> all();
 
@@ -159,6 +164,11 @@ abstract sealed class FromSource {
             return binding.names().expand(table).columns().stream().map(Column::name);
         }
 
+        @Override
+        DocumentPlace place(int column) {
+            return DocumentPlace.of(outputs.get(column), scope);
+        }
+
         /** The scalar over an item that a column is. */
         Scalar output(int column) {
             return outputs.get(column);
@@ -226,6 +236,11 @@ abstract sealed class FromSource {
             return found.isEmpty() ? found : OptionalInt.of(use(found.getAsInt()));
         }
 
+        @Override
+        DocumentPlace place(int column) {
+            return DocumentPlace.of(view.scalars().get(used.get(column)), scope);
+        }
+
         private int use(int column) {
             if (!used.contains(column)) {
                 used.add(column);
@@ -254,8 +269,8 @@ abstract sealed class FromSource {
         }
     }
 
-    /** A query, or the elements of a collection: its columns are known. */
-    static final class OfColumns extends FromSource {
+    /** A query or a function: its columns are known. */
+    static sealed class OfColumns extends FromSource {
         private final List<ColumnDescription> columns;
         private final List<Integer> shown;
         private final @Nullable OpenStar star;
@@ -299,6 +314,33 @@ abstract sealed class FromSource {
         /** The only column, if there is but one: what the source's own name stands for. */
         Optional<SqlType> only() {
             return shown.size() == 1 ? Optional.of(columns.get(shown.get(0)).type()) : Optional.empty();
+        }
+    }
+
+    /** A variable that ranges over values. Its first column is the value, and its second is the place or name that AT gives. */
+    static final class OfValues extends OfColumns {
+        private final DocumentPlace place;
+        private final boolean followsEdition;
+
+        /** @param followsEdition whether its star is one column in edition 1 */
+        OfValues(
+                Identifier name,
+                List<ColumnDescription> columns,
+                List<Integer> shown,
+                DocumentPlace place,
+                boolean followsEdition) {
+            super(name, columns, shown, null);
+            this.place = place;
+            this.followsEdition = followsEdition;
+        }
+
+        boolean followsEdition() {
+            return followsEdition;
+        }
+
+        @Override
+        DocumentPlace place(int column) {
+            return column == 0 ? place : DocumentPlace.UNKNOWN;
         }
     }
 }

@@ -505,4 +505,8 @@ final class GroupBinder {
     boolean hasSets() {
         return sets.size() > 1;
     }
+
+    boolean allowsAggregates() {
+        return allowed != Allowed.NOTHING;
+    }
 }

@@ -60,7 +60,11 @@ final class LateralBinder {
 
     /** Whether the right side of a join may name the tables before it. */
     static boolean seesLeft(Relation right) {
-        return right instanceof Unnested
+        return (right instanceof Unnested unnested
+                        && Operands.anyMatch(
+                                unnested.source(),
+                                each -> each instanceof Expression.PathExpression
+                                        || each instanceof Expression.ScalarSubquery))
                 || (right instanceof Derived derived && derived.lateral())
                 || (right instanceof TableFunction function
                         && Operands.anyMatch(function.call(), each -> each instanceof Expression.PathExpression));
@@ -89,11 +93,12 @@ final class LateralBinder {
         return join.kind() != Relation.JoinKind.RIGHT && join.kind() != Relation.JoinKind.FULL;
     }
 
-    /** The parser takes the list of {@code UNNEST(ARRAY[1])} for a path. Returns any other relation unchanged. */
+    /** The parser takes the list of {@code UNNEST(ARRAY[1])} for a path, and a variable for a table. Returns any other relation unchanged. */
     Relation orFunction(Relation relation) {
         if (relation instanceof Unnested unnested
                 && unnested.at().isEmpty()
-                && expressions.orArray(unnested.path()) instanceof Expression.ListLiteral list) {
+                && unnested.source() instanceof Expression.PathExpression
+                && expressions.orArray(unnested.source()) instanceof Expression.ListLiteral list) {
             Position position = unnested.position();
             return new TableFunction(
                     FunctionCall.of(new Identifier("UNNEST", false, position), List.of(list), position),
@@ -102,7 +107,7 @@ final class LateralBinder {
                     List.of(),
                     position);
         }
-        return relation;
+        return new RangeBinder(scope, expressions).orVariable(relation, relations.commonTables());
     }
 
     Supplier<BoundRelation> join(Join join, Supplier<BoundRelation> left) {
@@ -174,25 +179,7 @@ final class LateralBinder {
     }
 
     Supplier<BoundRelation> path(Unnested unnested, Supplier<BoundRelation> left, boolean isOuter) {
-        Scalar collection = expressions.documents().flat(scope.resolve(unnested.path()));
-        Identifier name = unnested.alias().orElse(new Identifier(lastName(unnested), false, unnested.position()));
-        scope.add(new FromSource.OfColumns(
-                name,
-                List.of(
-                        expressions.documents().column(name.text(), collection),
-                        column(unnested.at().map(Identifier::text).orElse(""), SqlType.ANY)),
-                unnested.at().isPresent() ? List.of(0, 1) : List.of(0),
-                null));
-        return () -> new BoundRelation.Unnested(
-                left.get(), collection, isOuter, List.of(BoundRelation.Unnested.ELEMENT, BoundRelation.Unnested.PLACE));
-    }
-
-    private static String lastName(Unnested unnested) {
-        return unnested.path().steps().stream()
-                .filter(Expression.NameStep.class::isInstance)
-                .map(step -> ((Expression.NameStep) step).name())
-                .reduce(unnested.path().root(), (before, last) -> last)
-                .text();
+        return new RangeBinder(scope, expressions).bind(unnested, left, isOuter);
     }
 
     private static ColumnDescription column(String label, SqlType type) {

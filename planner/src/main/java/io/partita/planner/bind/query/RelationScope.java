@@ -13,6 +13,7 @@ import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.Scope;
@@ -32,6 +33,7 @@ import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +52,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RelationScope implements Scope {
     private final StatementNames names;
+    private final Binding binding;
     private final PlanningWork work;
+    private final Map<Identifier, Supplier<Scalar>> groupNames = new LinkedHashMap<>();
+    private final Map<Scalar, DocumentPlace> outerPlaces = new HashMap<>();
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
     private @Nullable PathExpression correlation;
@@ -91,6 +96,7 @@ final class RelationScope implements Scope {
      */
     RelationScope(Binding binding, @Nullable RelationScope outer) {
         this.names = binding.names();
+        this.binding = binding;
         this.work = binding.work();
         this.members = new MemberBinder(binding, this::describe);
         this.outer = outer;
@@ -156,6 +162,32 @@ final class RelationScope implements Scope {
     @Nullable
     Scalar merged(FromSource source, String name) {
         return mergedOfSources.get(new NamedColumn(source, name));
+    }
+
+    /** Lets a name of GROUP BY stand for a key or for the rows of a group, wherever an aggregate may stand. */
+    void nameOfGroup(Identifier name, Supplier<Scalar> value) {
+        if (groupName(name).isPresent()) {
+            throw BindingRefusals.invalid(
+                    "GROUP BY gives the name " + name.text() + " twice; choose another", name.position());
+        }
+        groupNames.put(name, value);
+    }
+
+    private Optional<Identifier> groupName(Identifier name) {
+        return groupNames.keySet().stream()
+                .filter(each -> FromSource.matches(each, name))
+                .findFirst();
+    }
+
+    /** Whether GROUP BY has given a name, here or around. */
+    boolean isNameOfGroup(Identifier name) {
+        return groupName(name).isPresent() || (outer != null && outer.isNameOfGroup(name));
+    }
+
+    /** Whether a name ranges over values, here or around. */
+    boolean isVariable(Identifier name) {
+        return sources.stream().anyMatch(source -> source instanceof FromSource.OfValues && source.isNamed(name))
+                || (outer != null && outer.isVariable(name));
     }
 
     /** Lets the call of a function that makes rows stand for the only column of a source. */
@@ -284,7 +316,10 @@ final class RelationScope implements Scope {
 
     /** What is known under this name, here or around. */
     private @Nullable Scalar find(PathExpression path) {
-        Scalar found = qualified(path);
+        Scalar found = ofGroup(path);
+        if (found == null) {
+            found = qualified(path);
+        }
         if (found == null) {
             found = unqualified(path);
         }
@@ -295,6 +330,15 @@ final class RelationScope implements Scope {
             resolved.add(Owner.THIS);
         }
         return found == null && outer != null ? ofOuter(outer.find(path), path) : found;
+    }
+
+    private @Nullable Scalar ofGroup(PathExpression path) {
+        return groupNames.isEmpty() || !Objects.requireNonNull(groups).allowsAggregates()
+                ? null
+                : groupName(path.root())
+                        .map(name -> groupNames.get(name).get())
+                        .map(value -> path.steps().isEmpty() ? value : stepInto(value, path.steps()))
+                        .orElse(null);
     }
 
     private @Nullable Scalar qualified(PathExpression path) {
@@ -323,6 +367,9 @@ final class RelationScope implements Scope {
             return null;
         }
         OptionalInt column = source.known(first.name());
+        if (source instanceof FromSource.OfValues values && (column.isEmpty() || !values.followsEdition())) {
+            return column(source, 0, path, 0);
+        }
         return column.isEmpty() ? rare(source, first.name(), path, 1) : column(source, column.getAsInt(), path, 1);
     }
 
@@ -354,7 +401,8 @@ final class RelationScope implements Scope {
     /** Whether a name is that of a source, of a column or of a sampled attribute, here or around. */
     @Override
     public boolean knows(Identifier name) {
-        return sources.stream()
+        return groupName(name).isPresent()
+                || sources.stream()
                         .anyMatch(source ->
                                 source.isNamed(name) || source.sampled(name).isPresent())
                 || (outer != null && outer.knows(name));
@@ -430,7 +478,25 @@ final class RelationScope implements Scope {
 
     @Override
     public Scalar stepInto(Scalar base, List<PathStep> steps) {
-        return PathSteps.stepInto(base, members.resolve(base, steps));
+        Scalar member = PathSteps.stepInto(base, members.resolve(base, steps));
+        DocumentPlace.of(member, this).checkNames(binding, steps.get(0).position());
+        return member;
+    }
+
+    @Override
+    public DocumentPlace place(Scalar leaf) {
+        if (!(leaf instanceof Scalar.Column field)
+                || !(fields.get(field.index()).identity() instanceof SourceColumn of)) {
+            return outerPlaces.getOrDefault(leaf, DocumentPlace.UNKNOWN);
+        }
+        DocumentPlace place = of.source().place(of.column());
+        ColumnDescription column = describe(field);
+        return place.equals(DocumentPlace.UNKNOWN)
+                        && column.table() != null
+                        && column.attribute() != null
+                        && (column.type() == SqlType.MAP || column.type() == SqlType.LIST)
+                ? DocumentPlace.in(binding.catalog().table(column.table()), Path.of(column.attribute()))
+                : place;
     }
 
     /** An attribute that nobody has declared, of the only table that could have it. */
@@ -488,7 +554,9 @@ final class RelationScope implements Scope {
                 .withMembers(around.describe(column).members())
                 .withOrigin(around.valueOrigin(column))
                 .withForm(around.form(column));
-        return field(meaning, () -> meaning, described, written);
+        Scalar.Column field = field(meaning, () -> meaning, described, written);
+        outerPlaces.put(field, around.place(column));
+        return field;
     }
 
     private boolean hasDocumentTable() {

@@ -1,12 +1,15 @@
 package io.partita.planner.bind.query;
 
+import io.partita.parser.syntax.Arrows;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query.AllColumns;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.table.TableScope;
@@ -86,7 +89,8 @@ public final class SelectListBinder {
         Scalar scalar = expressions.bind(output.expression());
         Optional<Identifier> alias = expressions.alias(output);
         String label = alias.map(Identifier::text).orElseGet(() -> label(output.expression(), scalar));
-        ColumnDescription column = describe(label, scalar);
+        ColumnDescription column = withMemberType(
+                describe(label, scalar), output.expression(), DocumentPlace.of(scalar, scope), expressions.binding());
         if (scope != null && output.expression() instanceof Expression.PathExpression path) {
             column = scope.viewColumn(path)
                     .map(ColumnDescription::source)
@@ -97,6 +101,15 @@ public final class SelectListBinder {
                 scalar,
                 column.source() == null ? withPath(column, output.expression(), scalar, expressions) : column,
                 alias);
+    }
+
+    /** Gives a member of a document the type that a sample shows. An arrow gives JSON, whatever the member is. */
+    static ColumnDescription withMemberType(
+            ColumnDescription column, Expression written, DocumentPlace place, Binding binding) {
+        List<Expression.PathStep> steps = written instanceof Expression.PathExpression path
+                ? path.steps()
+                : written instanceof Expression.StepInto into ? into.steps() : List.of();
+        return steps.stream().anyMatch(Arrows::isArrow) ? column : place.typed(column, binding);
     }
 
     /** Names a column by its whole path if it steps into a computed document. Its last name may be that of another column. */

@@ -2,6 +2,7 @@ package io.partita.planner.bind.query;
 
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
+import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.AllColumns;
@@ -13,6 +14,8 @@ import io.partita.planner.bind.expression.AggregateNames;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.function.RandomValue;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Tells queries that filter, project, sort and cut the items of one table from all others. They are most of what is
@@ -58,10 +61,20 @@ public final class SingleTableQuery {
             return !spansRows(select.value().get());
         }
         List<SelectItem> items = select.items();
-        if (items.size() == 1 && items.get(0) instanceof AllColumns) {
-            return !select.distinct();
+        if (items.size() == 1 && items.get(0) instanceof AllColumns star) {
+            return !select.distinct() && star.qualifier().stream().allMatch(name -> isTable(name, select));
         }
-        return items.stream().allMatch(item -> item instanceof Output output && !spansRows(output.expression()));
+        return items.stream()
+                .allMatch(item -> item instanceof Output output
+                        && !MemberColumns.isStar(item)
+                        && !spansRows(output.expression()));
+    }
+
+    private static boolean isTable(Identifier name, Select select) {
+        return !(select.from().orElse(null) instanceof TableReference table)
+                || Stream.of(Optional.of(table.table()), table.index(), table.alias())
+                        .flatMap(Optional::stream)
+                        .anyMatch(own -> own.text().equalsIgnoreCase(name.text()));
     }
 
     /** COUNT(*) and nothing else, or COUNT(1), which counts rows too. */

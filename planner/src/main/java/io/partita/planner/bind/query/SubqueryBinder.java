@@ -5,13 +5,16 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.NestedBinder;
 import io.partita.planner.bind.expression.RowPredicates;
 import io.partita.planner.bind.expression.TimeComparison;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -29,8 +32,18 @@ final class SubqueryBinder {
         this.expressions = expressions;
     }
 
+    static boolean isCollection(Query query, Binding binding) {
+        return NestedBinder.selectsValues(query)
+                && binding.dependsOn(
+                        Meaning.PARTIQL_COLLECTIONS,
+                        "a subquery with SELECT VALUE is a list of its values; ARRAY(SELECT …) is one in both editions");
+    }
+
     Scalar bind(Expression expression) {
         if (expression instanceof Expression.ScalarSubquery subquery) {
+            if (isCollection(subquery.query(), expressions.binding())) {
+                return array(subquery);
+            }
             BoundRelation.Query bound = query(subquery.query(), 1, subquery.position());
             ColumnDescription column = bound.columns().get(0);
             BoundField value = new BoundField.Value(bound.relation());

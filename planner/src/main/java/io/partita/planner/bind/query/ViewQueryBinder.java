@@ -60,7 +60,7 @@ public final class ViewQueryBinder {
         Map<String, SqlType> types = InferredTypes.of(
                 sample.stream().filter(item -> selects(view, item, arguments)).toList());
         return view.columns().stream()
-                .map(column -> column.isSampled() && !sample.isEmpty()
+                .map(column -> column.isSampled() && column.attribute() != null && !sample.isEmpty()
                         ? column.sampledAs(types.getOrDefault(column.attribute(), SqlType.ANY))
                         : column)
                 .toList();

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
 import io.partita.planner.bind.expression.ScalarTypes;
@@ -104,14 +105,14 @@ public final class TableScope implements Scope {
         if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
                 Path path = new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size())));
-                return new Scalar.Attribute(names.use(table, path, expression, use));
+                return new Scalar.Attribute(names.use(table, path, expression.position(), use));
             }
             if (steps.isEmpty() && alias != null && !hidesTable(expression.root())) {
                 return new Scalar.WholeItem();
             }
         }
         Path path = new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps));
-        return new Scalar.Attribute(names.use(table, path, expression, use));
+        return new Scalar.Attribute(names.use(table, path, expression.position(), use));
     }
 
     /** Before an arrow, a column hides a table of the same name. */
@@ -255,5 +256,12 @@ public final class TableScope implements Scope {
     @Override
     public @Nullable SqlTable tableCalled(Identifier name) {
         return view == null && isTable(name) && !hasColumn(name) ? table : null;
+    }
+
+    @Override
+    public DocumentPlace place(Scalar leaf) {
+        return leaf instanceof Scalar.Attribute attribute
+                ? DocumentPlace.in(table, attribute.path())
+                : DocumentPlace.UNKNOWN;
     }
 }

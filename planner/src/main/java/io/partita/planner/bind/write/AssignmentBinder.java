@@ -54,9 +54,15 @@ final class AssignmentBinder {
 
     List<Assignment> bind(List<? extends UpdateClause> clauses) {
         List<Assignment> assignments = new ArrayList<>(clauses.size());
-        for (UpdateClause clause : binding.has(Meaning.ARRAYS_FROM_ONE)
+        List<? extends UpdateClause> ofPaths = binding.has(Meaning.ARRAYS_FROM_ONE)
                 ? new SubscriptAssignments(targets, expressions).toWholeColumns(clauses)
-                : clauses) {
+                : clauses;
+        DocumentEdits edits = new DocumentEdits(this::path, written -> value(written, expressions), expressions);
+        List<? extends UpdateClause> others = edits.take(ofPaths);
+        edits.values()
+                .forEach((attribute, value) -> assignments.add(
+                        edited(Path.of(attribute), value, clauses.get(0).position())));
+        for (UpdateClause clause : others) {
             Assignment assignment = clause instanceof SetClause set ? set(set) : remove((RemoveClause) clause);
             checkDisjoint(assignments, assignment.path(), clause.position());
             assignments.add(assignment);
@@ -120,6 +126,23 @@ final class AssignmentBinder {
 
     private boolean isGenerated(Path path) {
         return table.rules().declarations().generated().containsKey(path.attribute());
+    }
+
+    private Scalar value(Expression written, ExpressionBinder binder) {
+        return scope instanceof WriteScope names && names.readsOthers(written)
+                ? names.subquery(written)
+                : binder.bindValue(written);
+    }
+
+    private Assignment edited(Path path, Scalar document, Position position) {
+        if (isGenerated(path)) {
+            throw RowRules.takesNoValue(path.attribute(), position);
+        }
+        return new WritePlan.SetTo(
+                path,
+                new WritePlan.Computed(document),
+                columns.of(path.attribute()),
+                new StoredForm(path.toString(), SqlType.ANY, StoredForm.Origin.CAST));
     }
 
     private Assignment remove(RemoveClause clause) {
@@ -186,9 +209,7 @@ final class AssignmentBinder {
 
     private Assignment set(Path path, Expression written, ExpressionBinder binder) {
         ColumnRule column = path.isTopLevel() ? columns.of(path.attribute()) : ColumnRule.ANY;
-        Scalar value = scope instanceof WriteScope names && names.readsOthers(written)
-                ? names.subquery(written)
-                : binder.bindValue(written);
+        Scalar value = value(written, binder);
         if (!path.isTopLevel()
                 && binding.has(Meaning.JSON_VALUES)
                 && binder.types().of(value) == SqlType.JSON) {

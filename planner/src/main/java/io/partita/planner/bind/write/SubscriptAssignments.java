@@ -51,11 +51,11 @@ record SubscriptAssignments(TableScope targets, ExpressionBinder expressions) {
         Scalar column = targets.resolve(path, Use.ASSIGNED);
         boolean isJson = expressions.types().of(column) == SqlType.JSON;
         if (!isJson && !expressions.isSqlArray(column)) {
-            if (part.subscripts().isEmpty()) {
-                return false;
-            }
+            return false;
+        } else if (part.value() instanceof Expression.MissingLiteral
+                && !part.subscripts().isEmpty()) {
             throw BindingRefusals.invalid(
-                    "only an array or a JSON column of a SQL table takes a computed subscript; write a literal",
+                    "REMOVE takes no computed subscript of an array or of JSON; use ARRAY_REMOVE or the operator -",
                     path.position());
         }
         Expression before = columns.containsKey(column)

@@ -1,14 +1,24 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.nested.RangedValue;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** The names that a sample shows within maps, as a tree. The elements of all lists at a path share the node of that path. Immutable. */
+/** The names and types that a sample shows within documents, as a tree. The elements of all lists and sets at a path share one node. Immutable. */
 public final class MemberNames {
-    static final MemberNames NONE = new MemberNames();
+    public static final MemberNames NONE = new MemberNames();
 
     /** A map with more names than this has data as its names. */
     private static final int MOST_OF_MAP = 200;
@@ -16,11 +26,13 @@ public final class MemberNames {
     private static final int MOST_OF_TABLE = 2_000;
 
     private final Map<String, MemberNames> members = new HashMap<>(0);
+    private final Set<AttributeType> types = EnumSet.noneOf(AttributeType.class);
+    private @Nullable MemberNames elements;
     private boolean isIncomplete;
 
     private MemberNames() {}
 
-    static MemberNames of(List<Item> items) {
+    public static MemberNames of(List<Item> items) {
         MemberNames root = new MemberNames();
         int room = MOST_OF_TABLE;
         for (Item item : items) {
@@ -49,9 +61,13 @@ public final class MemberNames {
 
     private int add(AttributeValue value, int room) {
         int left = room;
-        if (value instanceof AttributeValue.ListValue list) {
-            for (AttributeValue element : list.elements()) {
-                left = add(element, left);
+        if (value.type() != AttributeType.NULL) {
+            types.add(value.type());
+        }
+        if (RangedValue.isCollection(value)) {
+            elements = Objects.requireNonNullElseGet(elements, MemberNames::new);
+            for (AttributeValue element : Spread.elements(value)) {
+                left = elements.add(element, left);
             }
         }
         return value instanceof AttributeValue.MapValue map ? add(map.entries(), left) : left;
@@ -59,6 +75,29 @@ public final class MemberNames {
 
     public MemberNames within(String name) {
         return members.getOrDefault(name, NONE);
+    }
+
+    public MemberNames after(Path.Step step) {
+        return step instanceof Path.Name member ? within(member.name()) : Objects.requireNonNullElse(elements, NONE);
+    }
+
+    /** The types of the values here, without NULL. */
+    public Set<AttributeType> types() {
+        return Collections.unmodifiableSet(types);
+    }
+
+    public Collection<MemberNames> members() {
+        return Collections.unmodifiableCollection(members.values());
+    }
+
+    /** Whether both have the same names and types, so that a plan for one suits the other. */
+    boolean isLike(MemberNames other) {
+        return types.equals(other.types)
+                && names().equals(other.names())
+                && (elements == null
+                        ? other.elements == null
+                        : other.elements != null && elements.isLike(other.elements))
+                && names().stream().allMatch(name -> within(name).isLike(other.within(name)));
     }
 
     /** Returns the names in order, or none if there were too many to keep. */

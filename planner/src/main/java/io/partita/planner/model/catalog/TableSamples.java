@@ -95,6 +95,9 @@ public final class TableSamples {
         volatile Map<String, ValueShape> shapes = Map.of();
 
         volatile MemberNames members = MemberNames.NONE;
+        /** Whether a plan has taken columns or types from the members. */
+        volatile boolean hasPlannedMembers;
+
         volatile boolean wantsShapes;
         volatile boolean hasShapes;
 
@@ -215,6 +218,12 @@ public final class TableSamples {
     /** The names within the maps of the present sample. It reads nothing. */
     public MemberNames memberNames(SqlTable table) {
         return slot(table).members;
+    }
+
+    /** As {@link #memberNames}, for a plan that is to be made again when they change. */
+    public MemberNames plannedMembers(SqlTable table) {
+        slot(table).hasPlannedMembers = true;
+        return memberNames(table);
     }
 
     /** Whether the present sample has all items of the table. */
@@ -421,7 +430,12 @@ public final class TableSamples {
                 && (extent == Extent.WHOLE || items.size() >= slot.items.size() || limit == LISTING_ITEMS)) {
             slot.items = items;
         }
+        MemberNames former = slot.members;
         slot.members = MemberNames.of(items);
+        if (slot.hasPlannedMembers && !former.isLike(slot.members)) {
+            slot.hasPlannedMembers = false;
+            onChange.run();
+        }
         if (slot.nonText != null) {
             slot.nonText = NonTextPaths.of(items);
         }

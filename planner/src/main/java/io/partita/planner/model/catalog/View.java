@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,24 @@ public record View(
     /** The dialect in which its query was written, and is read by every session. */
     public SessionOptions.Dialect dialect() {
         return query.startsWith(POSTGRESQL) ? SessionOptions.Dialect.POSTGRESQL : SessionOptions.Dialect.SQL;
+    }
+
+    /** Begins the text of a query that has another meaning in another edition. A stored view of edition 1 needs none. */
+    public static String markOf(int edition) {
+        return "/* edition " + edition + " */ ";
+    }
+
+    /** The edition of the query at an offset of a statement: that of its mark, or else that of the session. */
+    public static int editionAt(String statement, int offset, int session) {
+        return IntStream.of(1, 2)
+                .filter(edition -> statement.startsWith(
+                        markOf(edition), offset - markOf(edition).length()))
+                .findFirst()
+                .orElse(session);
+    }
+
+    public int edition() {
+        return query.startsWith(markOf(2)) ? 2 : 1;
     }
 
     /** Its query without the mark of its dialect. */

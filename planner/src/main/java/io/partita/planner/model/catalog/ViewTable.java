@@ -40,6 +40,9 @@ public final class ViewTable {
     /** Stands for {@link View#POSTGRESQL} in the store. It is no SQL, so a driver that lacks the dialect refuses the view and gives it no other meaning. */
     private static final String STORED_POSTGRESQL = "DIALECT postgresql: ";
 
+    /** Likewise, a client that knows no editions fails to parse the view, and cannot misread it. */
+    private static final String STORED_EDITION = "EDITION 2: ";
+
     private ViewTable() {}
 
     /**
@@ -158,7 +161,8 @@ public final class ViewTable {
     }
 
     private static AttributeValue storedQuery(View view) {
-        return AttributeValue.of(withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL));
+        return AttributeValue.of(withPrefix(
+                withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL), View.markOf(2), STORED_EDITION));
     }
 
     private static String withPrefix(String text, String former, String other) {
@@ -183,7 +187,10 @@ public final class ViewTable {
                         name.value(),
                         nameCase(item),
                         names(item.get(COLUMNS)),
-                        withPrefix(query.value(), STORED_POSTGRESQL, View.POSTGRESQL),
+                        withPrefix(
+                                withPrefix(query.value(), STORED_POSTGRESQL, View.POSTGRESQL),
+                                STORED_EDITION,
+                                View.markOf(2)),
                         names(item.get(TABLES)),
                         madeAt(item),
                         item.get(FAULT) == null ? null : text(item, FAULT),

@@ -20,6 +20,7 @@ public final class FunctionLibrary {
                     TimeFunctions.ALL,
                     DocumentFunctions.ALL,
                     ArrayFunctions.ALL,
+                    CollectionFunctions.ALL,
                     JsonFunctions.ALL,
                     ConditionFunctions.ALL)
             .flatMap(List::stream)

@@ -1,8 +1,8 @@
 package io.partita.planner.model.names;
 
 import io.partita.engine.api.expression.Path;
-import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.MemberNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
@@ -40,7 +40,7 @@ final class MemberSlips {
     }
 
     /** The JSON of a SQL table has PostgreSQL's rules, which know no typos. */
-    void check(SqlTable table, Path path, PathExpression written, UnsampledName.Use use) {
+    void check(SqlTable table, Path path, Position written, UnsampledName.Use use) {
         firstOfLast = slips.size();
         if (path.isTopLevel()
                 || !options.dialect().isSql()
@@ -62,7 +62,7 @@ final class MemberSlips {
                 if (intended.isPresent()) {
                     tables.put(table.name(), table);
                     slips.add(new UnsampledName(
-                            new Identifier(step.name(), false, written.position()),
+                            new Identifier(step.name(), false, written),
                             new Path(path.attribute(), path.steps().subList(0, place + 1)),
                             List.of(table.name()),
                             use,
@@ -71,8 +71,8 @@ final class MemberSlips {
                             false,
                             false));
                 }
-                seen = seen.within(step.name());
             }
+            seen = seen.after(path.steps().get(place));
         }
     }
 

@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.MemberNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -174,7 +175,7 @@ public final class StatementNames {
     }
 
     /** Records a use of the steps that follow an attribute, and returns the path. */
-    public Path use(SqlTable table, Path path, PathExpression written, Use use) {
+    public Path use(SqlTable table, Path path, Position written, Use use) {
         members.check(table, path, written, use);
         return path;
     }
@@ -280,5 +281,11 @@ public final class StatementNames {
 
     private static List<String> names(List<SqlTable> tables) {
         return tables.stream().map(SqlTable::name).distinct().toList();
+    }
+
+    /** What a sample shows within the documents of a table. A wide sample is that of a star. */
+    public MemberNames members(SqlTable table, boolean isWide) {
+        SqlTable unused = isWide ? expand(table) : sampled(table, false);
+        return samples.plannedMembers(table);
     }
 }

@@ -69,6 +69,8 @@ public enum Meaning {
     PATIENT_DEFINITIONS(2, 2),
     /** Definitions and TRUNCATE belong to their transaction, and a large statement is not written in parts. */
     WHOLE_MIGRATIONS(2, 2),
+    /** A subquery with SELECT VALUE is a collection, a star after an element gives its members, and FROM yields a value that is no collection. */
+    PARTIQL_COLLECTIONS(2, Meaning.NEVER),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

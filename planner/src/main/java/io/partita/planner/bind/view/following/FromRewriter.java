@@ -11,6 +11,7 @@ import io.partita.planner.bind.view.following.TracedScope.Source;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.nested.RangedValue;
 import io.partita.planner.model.plan.ChangeSource;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
@@ -173,10 +174,15 @@ final class FromRewriter {
     }
 
     private void unnested(Relation.Unnested unnested) {
-        expressions.rewrite(unnested.path());
-        String name = unnested.alias().map(Identifier::text).orElseGet(() -> ColumnLabels.of(unnested.path()));
-        if (unnested.alias().isEmpty() && draft.edits.touch(unnested.path().position())) {
-            draft.edits.append(unnested.path().position(), " AS " + RuleText.ofName(name));
+        expressions.rewrite(unnested.source());
+        String name = unnested.alias()
+                .map(Identifier::text)
+                .orElseGet(() -> unnested.source() instanceof Expression.PathExpression path
+                        ? ColumnLabels.of(path)
+                        : RangedValue.UNNAMED);
+        if (unnested.alias().isEmpty() && draft.edits.touch(unnested.source().position())) {
+            draft.edits.append(unnested.source().position(), " AS " + RuleText.ofName(name));
+            draft.needsPinning |= unnested.ranging() == Relation.Ranging.UNNEST;
         }
         add(
                 unnested.alias(),

@@ -1,6 +1,8 @@
 package io.partita.planner.bind.view.following;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.view.following.TracedColumn.State;
 import io.partita.planner.bind.view.following.TracedScope.Source;
@@ -99,7 +101,15 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         });
         for (Query.SelectItem item : select.items()) {
             if (item instanceof Query.AllColumns star) {
-                columns.addAll(expressions.scope().star(star.qualifier()));
+                List<TracedColumn> starred = expressions.scope().star(star.qualifier());
+                columns.addAll(starred);
+                star.qualifier()
+                        .filter(map -> starred.isEmpty())
+                        .ifPresent(map ->
+                                expressions.rewrite(new Expression.PathExpression(map, List.of(), map.position())));
+            } else if (item instanceof Query.Output members
+                    && NestedForm.of(members.expression()) == NestedForm.MEMBER_COLUMNS) {
+                expressions.rewrite(members.expression());
             } else {
                 columns.add(expressions.rewriteOutput((Query.Output) item));
             }
@@ -114,6 +124,14 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
             rollup.elements().forEach(expressions::rewrite);
         } else if (item instanceof Query.GroupingSets sets) {
             sets.sets().forEach(set -> group(set, expressions));
+        } else if (item instanceof Query.NamedKey named) {
+            expressions.rewrite(named.key());
+            // The name hides a column in some clauses only.
+            draft.needsPinning = true;
+        } else if (item instanceof Query.GroupAs) {
+            expressions.scope().columns().stream()
+                    .filter(column -> !column.isAdded())
+                    .forEach(draft::useByName);
         } else if (item instanceof Query.AllKeys) {
             expressions.outputs().forEach(draft::use);
         }

@@ -201,8 +201,8 @@ final class EntityText {
                     names.add(member) ? member : free(attribute + "_" + member, names),
                     isScalar ? "TRY_CAST(" + value + " AS " + type.name() + ")" : value);
         });
-        return "CREATE VIEW " + name(view) + " AS SELECT " + list(shown) + " FROM " + name(parent) + " parent, parent."
-                + name(attribute) + " AS list_element AT list_place";
+        return "CREATE VIEW " + name(view) + " AS SELECT " + list(shown) + " FROM " + name(parent)
+                + " parent, UNNEST(parent." + name(attribute) + ") AS list_element AT list_place";
     }
 
     private static String list(Map<String, String> shown) {

@@ -9,9 +9,11 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.function.RowFunction;
+import io.partita.planner.model.nested.RangedValue;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.session.Execution;
 import java.util.Arrays;
@@ -41,7 +43,8 @@ public final class UnnestedTuples implements Cursor<Row> {
         this.arguments = arguments;
     }
 
-    private record Element(AttributeValue value, AttributeValue place) {
+    private record Element(
+            @Nullable AttributeValue value, @Nullable AttributeValue place) {
         static final Element NONE = new Element(NullValue.NULL, NullValue.NULL);
     }
 
@@ -71,7 +74,26 @@ public final class UnnestedTuples implements Cursor<Row> {
             return numbered(
                     zipped(call.operands().stream().map(this::elementsOf).toList()));
         }
-        return elements(collection.evaluate(row, arguments));
+        AttributeValue value = collection.evaluate(row, arguments);
+        if (!(collection instanceof Scalar.Call call) || !(call.function() instanceof RangedValue rule)) {
+            return elements(value);
+        }
+        // As everywhere in SQL, an attribute that is NULL acts as one that is absent.
+        if (!Truth.isKnown(value)
+                && !(rule == RangedValue.ELEMENTS && call.operands().get(0).isConstant())) {
+            return Collections.emptyIterator();
+        }
+        return switch (rule) {
+            case OF_FIRST_EDITION -> elements(value);
+            case MEMBERS ->
+                RangedValue.members(value).entrySet().stream()
+                        .map(UnnestedTuples::named)
+                        .iterator();
+            case ELEMENTS ->
+                value != null && RangedValue.isCollection(value)
+                        ? elements(value)
+                        : List.of(new Element(value, null)).iterator();
+        };
     }
 
     private static boolean isSeries(Scalar scalar) {
@@ -101,20 +123,12 @@ public final class UnnestedTuples implements Cursor<Row> {
             return numbered(list.elements().iterator());
         } else if (collection instanceof MapValue map) {
             return map.entries().entrySet().stream().map(UnnestedTuples::named).iterator();
-        } else if (isSet(collection)) {
+        } else if (collection != null && RangedValue.isCollection(collection)) {
             return Spread.elements(collection).stream()
                     .map(value -> new Element(value, NullValue.NULL))
                     .iterator();
         }
         return Collections.emptyIterator();
-    }
-
-    private static boolean isSet(@Nullable AttributeValue value) {
-        return value != null
-                && switch (value.type()) {
-                    case SS, NS, BS -> true;
-                    default -> false;
-                };
     }
 
     private static Element named(Map.Entry<String, AttributeValue> entry) {

@@ -1,0 +1,92 @@
+package io.partita.planner.model.function;
+
+import static io.partita.planner.model.function.NamedFunction.strict;
+
+import io.partita.engine.api.item.AttributeType;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.expression.ValueOrder;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** PartiQL's aggregates over the elements of one list or set. Like those of SQL, they skip NULL. */
+final class CollectionFunctions {
+    static final List<NamedFunction> ALL = List.of(
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_COUNT(list LIST|SET) BIGINT",
+                    "how many elements are not NULL",
+                    in -> AttributeValue.of(known(in).count())),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_SUM(list LIST|SET) NUMBER",
+                    "the sum of the elements; NULL if there are none",
+                    CollectionFunctions::sum),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_AVG(list LIST|SET) NUMBER",
+                    "their average",
+                    in -> apply(
+                            ScalarFunctions.DIVIDE,
+                            sum(in),
+                            AttributeValue.of(Math.max(1, known(in).count())),
+                            in)),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_MIN(list LIST|SET) ANY",
+                    "the least element",
+                    in -> known(in).min(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_MAX(list LIST|SET) ANY",
+                    "the greatest element",
+                    in -> known(in).max(ValueOrder.ASCENDING).orElse(AttributeValue.nullValue())),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_EVERY(list LIST) BOOLEAN",
+                    "whether all elements are true",
+                    in -> folded(ScalarFunctions.AND, AttributeType.BOOL, in)),
+            strict(
+                    Theme.DOCUMENT,
+                    "COLL_ANY(list LIST) BOOLEAN",
+                    "whether an element is true",
+                    in -> folded(ScalarFunctions.OR, AttributeType.BOOL, in),
+                    "COLL_SOME"));
+
+    private CollectionFunctions() {}
+
+    private static Stream<AttributeValue> known(Inputs in) {
+        return in.elements(0).stream().filter(Truth::isKnown);
+    }
+
+    private static AttributeValue sum(Inputs in) {
+        return folded(ScalarFunctions.PLUS, AttributeType.N, in);
+    }
+
+    private static AttributeValue folded(ScalarFunctions operator, AttributeType type, Inputs in) {
+        Optional<AttributeValue> other =
+                known(in).filter(element -> element.type() != type).findFirst();
+        if (other.isPresent()) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "an element is a " + other.get().type().words() + ", not a " + type.words()
+                            + "; filter or cast the elements in a subquery");
+        }
+        return known(in)
+                .reduce((left, right) -> apply(operator, left, right, in))
+                .orElse(AttributeValue.nullValue());
+    }
+
+    private static AttributeValue apply(
+            ScalarFunctions operator, AttributeValue left, AttributeValue right, Inputs in) {
+        return Objects.requireNonNullElse(
+                in.evaluate(operator.of(new Scalar.Constant(left), new Scalar.Constant(right))),
+                AttributeValue.nullValue());
+    }
+}
