@@ -97,6 +97,18 @@
       <groupId>io.partita</groupId>
       <artifactId>partita-tck-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>dynamodb-enhanced</artifactId>
+      <scope>test</scope>
+      <!-- The engine brings the rest of the SDK, with the one HTTP client that it uses. -->
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>

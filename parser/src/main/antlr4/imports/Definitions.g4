@@ -14,6 +14,7 @@ drop
     | DROP (VIEW | SEQUENCE) ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP (TYPE | DOMAIN) ifExists? identifier (COMMA identifier)* dependents?
     | DROP BACKUP ifExists? STRING
+    | DROP JOB ifExists? identifier
     ;
 
 dependents
@@ -270,7 +271,7 @@ labelChange
 // ---- views and sequences ----
 
 createView
-    : (OR REPLACE)? VIEW ifNotExists? identifier columnNames? AS query
+    : (OR REPLACE)? TEMPORARY_VIEW? VIEW ifNotExists? identifier columnNames? AS query
     ;
 
 createSequence

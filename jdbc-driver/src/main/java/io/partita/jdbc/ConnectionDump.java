@@ -4,7 +4,9 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.planner.dump.DatabaseDump;
+import io.partita.planner.dump.DumpedPart;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.session.TemporaryView;
 import java.io.IOException;
 import java.io.Writer;
 import java.sql.SQLException;
@@ -16,7 +18,7 @@ import java.util.Objects;
 record ConnectionDump(SessionConnection connection, PartitaStatement.ProgressListener progress)
         implements DatabaseDump.Source<SQLException> {
 
-    List<String> write(Writer script, boolean hasRows) throws SQLException {
+    List<String> write(Writer script, List<String> tables, boolean hasRows) throws SQLException {
         if (connection.isInTransaction()) {
             throw SqlErrors.of(
                     SqlState.TRANSACTION_IN_PROGRESS,
@@ -24,12 +26,16 @@ record ConnectionDump(SessionConnection connection, PartitaStatement.ProgressLis
         }
         String dialect = connection.getProperty(ConnectionProperty.DIALECT);
         connection.setProperty(ConnectionProperty.DIALECT, "sql");
+        // A temporary view may hide a table.
+        List<TemporaryView> views = connection.options().temporaryViews();
+        connection.transactions().settings().setViews(List.of(), false);
         try {
             SqlCatalog catalog = connection.engine().catalog();
             if (catalog.isOnCurrentEngine()) {
                 execute("START TRANSACTION READ ONLY");
             }
-            return new DatabaseDump<>(catalog, connection.options(), this, script).write(hasRows);
+            return new DatabaseDump<>(catalog, connection.options(), this, script)
+                    .write(DumpedPart.of(tables, catalog), hasRows);
         } catch (IOException failure) {
             throw SqlErrors.of(SqlState.STREAM_FAILED, "cannot write the dump: " + failure.getMessage(), failure);
         } catch (RuntimeException failure) {
@@ -37,6 +43,7 @@ record ConnectionDump(SessionConnection connection, PartitaStatement.ProgressLis
         } finally {
             if (!connection.isClosed()) {
                 execute("ROLLBACK");
+                connection.transactions().settings().setViews(views, false);
                 connection.setProperty(ConnectionProperty.DIALECT, dialect);
             }
         }

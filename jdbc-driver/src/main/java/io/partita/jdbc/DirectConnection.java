@@ -10,6 +10,7 @@ import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.jdbc.open.ViewsFile;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
@@ -54,6 +55,7 @@ public final class DirectConnection implements AutoCloseable {
     public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings) {
         DirectConnection direct = new DirectConnection(new SessionConnection(
                 new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
+                ViewsFile.read(settings),
                 StoreLease.of(workspace, settings.text(ConnectionProperty.TABLE_PREFIX)),
                 workspace.engine(),
                 System::nanoTime));
@@ -169,6 +171,10 @@ public final class DirectConnection implements AutoCloseable {
     public void rollback(Consumer<Execution.Warning> warnings) {
         transactions.rollback();
         transactions.implicitCommits().warn(warnings);
+    }
+
+    public void dropTemporaryViews() {
+        connection.resetTemporaryViews();
     }
 
     public void forgetDrawnNumbers() {

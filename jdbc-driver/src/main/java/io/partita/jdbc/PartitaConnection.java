@@ -44,7 +44,18 @@ public interface PartitaConnection extends Connection {
      */
     default List<String> dump(Writer script, boolean hasRows, PartitaStatement.ProgressListener progress)
             throws SQLException {
-        return new ConnectionDump(unwrap(SessionConnection.class), progress).write(script, hasRows);
+        return dump(script, List.of(), hasRows, progress);
+    }
+
+    /**
+     * Dumps only some tables, with their types and sequences, and without views.
+     *
+     * @param tables none for the whole database
+     */
+    default List<String> dump(
+            Writer script, List<String> tables, boolean hasRows, PartitaStatement.ProgressListener progress)
+            throws SQLException {
+        return new ConnectionDump(unwrap(SessionConnection.class), progress).write(script, tables, hasRows);
     }
 
     /**

@@ -131,6 +131,22 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Integer.parseInt(get(ConnectionProperty.SCAN_SEGMENTS));
     }
 
+    public void setWriteUnitsPerSecond(long value) {
+        put(properties, ConnectionProperty.WRITE_UNITS_PER_SECOND, String.valueOf(value));
+    }
+
+    public long getWriteUnitsPerSecond() {
+        return Long.parseLong(get(ConnectionProperty.WRITE_UNITS_PER_SECOND));
+    }
+
+    public void setViewsFile(@Nullable String value) {
+        put(properties, ConnectionProperty.VIEWS_FILE, value);
+    }
+
+    public String getViewsFile() {
+        return get(ConnectionProperty.VIEWS_FILE);
+    }
+
     public void setScanUnitsPerSecond(long value) {
         put(properties, ConnectionProperty.SCAN_UNITS_PER_SECOND, String.valueOf(value));
     }
@@ -394,6 +410,18 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
 
     public String getSessionToken() {
         return get(ConnectionProperty.SESSION_TOKEN);
+    }
+
+    public void setMfaCode(@Nullable String value) {
+        put(properties, ConnectionProperty.MFA_CODE, value);
+    }
+
+    public void setMfaSerial(@Nullable String value) {
+        put(properties, ConnectionProperty.MFA_SERIAL, value);
+    }
+
+    public String getMfaSerial() {
+        return get(ConnectionProperty.MFA_SERIAL);
     }
 
     public void setProfile(@Nullable String value) {

@@ -11,6 +11,7 @@ import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
+import io.partita.jdbc.open.ViewsFile;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -68,7 +69,8 @@ public final class PartitaDriver implements Driver {
             int seconds = loginTimeout > 0 ? loginTimeout : DriverManager.getLoginTimeout();
             StoreLease store = TimedLogin.lease(() -> stores.lease(parsed.target()), seconds);
             try {
-                return new SessionConnection(parsed, store, store.engine(parsed.settings()), nanoClock);
+                return new SessionConnection(
+                        parsed, ViewsFile.read(parsed.settings()), store, store.engine(parsed.settings()), nanoClock);
             } catch (RuntimeException failure) {
                 store.close();
                 throw failure;

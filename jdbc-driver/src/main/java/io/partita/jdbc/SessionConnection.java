@@ -21,13 +21,16 @@ import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.Setting;
+import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.session.TimeoutText;
 import io.partita.planner.model.session.TransactionOptions;
+import io.partita.planner.model.session.WritePace;
 import java.sql.Array;
 import java.sql.Blob;
 import java.sql.Clob;
@@ -58,6 +61,8 @@ final class SessionConnection extends TransactedConnection {
     private final StoreLease store;
     private final QueryEngine engine;
     private final LongSupplier nanoClock;
+    private final @Nullable WritePace writePace;
+    private final List<TemporaryView> viewsOfFile;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final DrawnNumbers drawn = new DrawnNumbers();
     private final Set<Execution.Warning> warnedOfEdition = ConcurrentHashMap.newKeySet();
@@ -75,7 +80,12 @@ final class SessionConnection extends TransactedConnection {
 
     private volatile Duration statementTimeout = Duration.ZERO;
 
-    SessionConnection(ConnectionUrl url, StoreLease store, QueryEngine engine, LongSupplier nanoClock) {
+    SessionConnection(
+            ConnectionUrl url,
+            List<TemporaryView> viewsOfFile,
+            StoreLease store,
+            QueryEngine engine,
+            LongSupplier nanoClock) {
         super(
                 url.settings().is(ConnectionProperty.READ_ONLY),
                 new SessionTransactions(store.session(url.settings()), engine, url.target(), nanoClock));
@@ -88,6 +98,20 @@ final class SessionConnection extends TransactedConnection {
         this.properties = url.settings();
         transactions().settings().startWith(Setting.TIME_ZONE, settings.text(ConnectionProperty.TIME_ZONE));
         transactions().settings().onChange(this::apply);
+        long rate = settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND);
+        this.writePace = rate == 0 ? null : new WritePace((double) rate, nanoClock);
+        this.viewsOfFile = viewsOfFile;
+        resetTemporaryViews();
+    }
+
+    /** Leaves only the views of the file. */
+    void resetTemporaryViews() {
+        transactions().settings().setViews(viewsOfFile, transactions().isInProgress());
+    }
+
+    /** The catalog with the temporary views. */
+    SqlCatalog catalog() {
+        return engine().catalog().with(options.temporaryViews());
     }
 
     // ---- what statements ask ----
@@ -100,6 +124,7 @@ final class SessionConnection extends TransactedConnection {
     void attach(Execution execution) {
         execution.continueFrom(drawn);
         execution.reportOnce(warnedOfEdition);
+        execution.setWritePace(writePace);
     }
 
     QueryEngine engine() {
@@ -378,7 +403,9 @@ final class SessionConnection extends TransactedConnection {
         } catch (SQLException unchecked) {
             throw new IllegalStateException("SET has kept a value that its property does not take", unchecked);
         }
-        SessionOptions next = changed.options().in(changed.timeZone());
+        SessionOptions next = changed.options()
+                .in(changed.timeZone())
+                .withTemporaryViews(transactions().settings().state().views());
         if (values.containsKey(Setting.LOCK_TIMEOUT)) {
             Duration wait = TimeoutText.read(values.get(Setting.LOCK_TIMEOUT));
             next = next.withTransactions(

@@ -18,6 +18,7 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TemporaryView;
 import io.partita.session.ExecutionScope;
 import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
@@ -123,6 +124,12 @@ final class SessionTransactions {
         } else if (plan instanceof Plan.ChangingSettings change) {
             query.warnings().forEach(execution::warn);
             new SettingStatements(this, execution, isOfPort).execute(change);
+            return new Outcome.Done();
+        } else if (plan instanceof Plan.ChangingTemporaryViews change) {
+            query.warnings().forEach(execution::warn);
+            settings.setViews(
+                    TemporaryView.changed(settings.state().views(), change.dropped(), change.created()),
+                    isInProgress());
             return new Outcome.Done();
         } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
             throw SqlErrors.of(

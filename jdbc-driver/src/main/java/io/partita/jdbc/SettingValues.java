@@ -3,20 +3,22 @@ package io.partita.jdbc;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TemporaryView;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What SET has said on one connection, and how transactions and savepoints take it back. Safe to share between threads. */
+/** The settings and temporary views of one connection, and how transactions and savepoints take them back. Safe to share between threads. */
 final class SettingValues {
     private static final Execution.Warning NOT_UNDONE = Execution.Warning.ofEdition("a rollback undoes SET");
 
     private final Map<String, String> atStart = new HashMap<>();
     private Consumer<Map<String, String>> listener = values -> {};
-    private volatile State state = new State(Map.of(), Map.of());
+    private volatile State state = new State(Map.of(), Map.of(), List.of());
     private @Nullable State beforeTransaction;
     private volatile boolean hasOutlastedRollback;
 
@@ -26,7 +28,7 @@ final class SettingValues {
      * @param lasting those that hold after a commit
      * @param current those that hold now, with the values of SET LOCAL
      */
-    record State(Map<String, String> lasting, Map<String, String> current) {}
+    record State(Map<String, String> lasting, Map<String, String> current, List<TemporaryView> views) {}
 
     /** Names the listener that gets the current values after each change. */
     synchronized void onChange(Consumer<Map<String, String>> newListener) {
@@ -44,12 +46,23 @@ final class SettingValues {
 
     /** @param given null for the value at the start */
     synchronized void set(String name, @Nullable String given, boolean isLocal, boolean isInTransaction) {
+        beforeChange(isInTransaction);
+        String value = given == null ? atStart.get(name) : given;
+        become(new State(
+                isLocal ? state.lasting() : with(state.lasting(), name, value),
+                with(state.current(), name, value),
+                state.views()));
+    }
+
+    synchronized void setViews(List<TemporaryView> views, boolean isInTransaction) {
+        beforeChange(isInTransaction);
+        become(new State(state.lasting(), state.current(), views));
+    }
+
+    private void beforeChange(boolean isInTransaction) {
         if (isInTransaction && beforeTransaction == null) {
             beforeTransaction = state;
         }
-        String value = given == null ? atStart.get(name) : given;
-        become(new State(
-                isLocal ? state.lasting() : with(state.lasting(), name, value), with(state.current(), name, value)));
     }
 
     private static Map<String, String> with(Map<String, String> values, String name, @Nullable String value) {
@@ -64,7 +77,7 @@ final class SettingValues {
                 restore(beforeTransaction, options);
             }
             beforeTransaction = null;
-            become(new State(state.lasting(), state.lasting()));
+            become(new State(state.lasting(), state.lasting(), state.views()));
         }
     }
 
@@ -82,7 +95,9 @@ final class SettingValues {
                     hasOutlastedRollback = true;
                 }
             }
-            become(new State(state.lasting(), current));
+            become(new State(state.lasting(), current, saved.views()));
+        } else {
+            become(new State(state.lasting(), state.current(), saved.views()));
         }
     }
 
@@ -95,7 +110,8 @@ final class SettingValues {
     }
 
     private void become(State next) {
-        boolean differs = !next.current().equals(state.current());
+        boolean differs =
+                !next.current().equals(state.current()) || !next.views().equals(state.views());
         state = next;
         if (differs) {
             listener.accept(next.current());

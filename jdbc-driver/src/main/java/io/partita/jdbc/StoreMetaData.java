@@ -46,7 +46,7 @@ final class StoreMetaData extends EmptyListings {
         }
         try {
             TableListings tables = new TableListings(
-                    connection.engine().catalog(),
+                    connection.catalog(),
                     connection.typeMapping(),
                     message -> connection.warn(Execution.Warning.HIDDEN_ATTRIBUTE, message));
             return resultSet(product().qualify(connection.limited(() -> listing.of(tables))));

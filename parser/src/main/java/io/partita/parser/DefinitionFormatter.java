@@ -227,7 +227,10 @@ final class DefinitionFormatter {
     }
 
     void createView(CreateView create) {
-        sql.add("CREATE ").addIf(create.orReplace(), "OR REPLACE ").add("VIEW ");
+        sql.add("CREATE ")
+                .addIf(create.orReplace(), "OR REPLACE ")
+                .addIf(create.isTemporary(), "TEMPORARY ")
+                .add("VIEW ");
         sql.addIf(create.ifNotExists(), "IF NOT EXISTS ");
         sql.name(create.view()).columns(create.columns()).add(" AS ");
         formatters.queries().query(create.query());

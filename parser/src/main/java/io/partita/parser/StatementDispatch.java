@@ -191,6 +191,16 @@ final class StatementDispatch {
                 .on(ShowSequences.class, (f, show) -> f.sql.add("SHOW SEQUENCES"))
                 .on(Statement.ShowBackups.class, StatementDispatch::showBackups)
                 .on(Statement.Analyze.class, StatementDispatch::analyze)
+                .on(
+                        Statement.ShowJobs.class,
+                        (f, show) -> show.job()
+                                .ifPresentOrElse(job -> f.sql.add("SHOW JOB ").name(job), () -> f.sql.add("SHOW JOBS")))
+                .on(
+                        Statement.DropJob.class,
+                        (f, drop) -> f.sql.add("DROP JOB ")
+                                .addIf(drop.ifExists(), "IF EXISTS ")
+                                .name(drop.job()))
+                .on(Statement.UndoJob.class, StatementDispatch::undo)
                 .on(Statement.ShowReport.class, StatementDispatch::showReport)
                 .on(Statement.CreateBackup.class, StatementDispatch::backup)
                 .on(
@@ -322,6 +332,12 @@ final class StatementDispatch {
     private void showBackups(Statement.ShowBackups show) {
         sql.add("SHOW BACKUPS");
         show.table().ifPresent(table -> sql.add(" FROM ").name(table));
+    }
+
+    private void undo(Statement.UndoJob undo) {
+        sql.add("UNDO ");
+        formatters.queries().hints(undo.hints());
+        sql.add("JOB ").name(undo.job());
     }
 
     private void analyze(Statement.Analyze analyze) {

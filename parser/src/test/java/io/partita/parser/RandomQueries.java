@@ -129,7 +129,9 @@ final class RandomQueries {
                 dice.maybe(40, () -> expressions.expression(depth)),
                 dice.chance(20)
                         ? dice.list(1, 2, () -> groupItem(depth))
-                        : dice.chance(5) ? List.of(new Query.AllKeys(NONE)) : List.of(),
+                        : dice.chance(5)
+                                ? List.of(new Query.AllKeys(NONE))
+                                : dice.chance(5) ? namedGroups() : List.of(),
                 dice.maybe(10, () -> expressions.expression(depth)),
                 hasWindows
                         ? dice.list(1, 2, () -> namedWindow(depth))
@@ -280,5 +282,12 @@ final class RandomQueries {
             case 1 -> new Using(dice.list(1, 2, dice::name));
             default -> new On(expressions.expression(depth));
         };
+    }
+
+    /** No table has these names, so none becomes a path. */
+    private List<GroupItem> namedGroups() {
+        return List.of(
+                new Query.NamedKey(expressions.path(), new Identifier("named key", true, NONE), NONE),
+                new Query.GroupAs(new Identifier("named rows", true, NONE), NONE));
     }
 }

@@ -346,7 +346,7 @@ final class RandomStatements {
                                 : rename();
             case 12 ->
                 dice.chance(50)
-                        ? new Statement.Empty(NONE)
+                        ? dice.chance(25) ? new Statement.Empty(NONE) : ofJob()
                         : dice.chance(50)
                                 ? new Statement.Analyze(dice.list(0, 3, dice::name), NONE)
                                 : new Statement.WithoutEffect("VACUUM", Optional.empty(), NONE);
@@ -378,6 +378,7 @@ final class RandomStatements {
             case 4 ->
                 new CreateView(
                         dice.chance(50),
+                        dice.chance(20),
                         dice.chance(30),
                         dice.name(),
                         dice.list(0, 2, dice::name),
@@ -605,5 +606,14 @@ final class RandomStatements {
             new Statement.Discard(Statement.Discarded.CURSORS, Optional.of(name), NONE),
             new Statement.Discard(dice.pick(Statement.Discarded.values()), Optional.empty(), NONE)
         });
+    }
+
+    private Statement ofJob() {
+        if (dice.chance(33)) {
+            return new Statement.ShowJobs(dice.maybe(50, dice::name), NONE);
+        }
+        return dice.chance(50)
+                ? new Statement.DropJob(dice.chance(50), dice.name(), NONE)
+                : new Statement.UndoJob(queries.hints(), dice.name(), NONE);
     }
 }

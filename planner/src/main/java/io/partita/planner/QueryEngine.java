@@ -262,8 +262,8 @@ public final class QueryEngine implements AutoCloseable {
         }
 
         @Override
-        public List<Column> columns(View view) {
-            return ViewDefinitionBinder.columns(view, catalog);
+        public List<Column> columns(View view, SqlCatalog ofConnection) {
+            return ViewDefinitionBinder.columns(view, ofConnection);
         }
     }
 }

@@ -46,6 +46,8 @@ public final class DescribedTypes {
             return columns(locking.visible());
         } else if (plan instanceof Plan.AdvisoryLocking advisory) {
             return columns(advisory.query());
+        } else if (plan instanceof Plan.BulkWriting bulk && bulk.isDryRun()) {
+            return Plan.BulkWriting.COLUMNS;
         } else if (plan instanceof Plan.Staged staged) {
             return columns(staged.main());
         } else if (plan instanceof Plan.Writing writing && writing.write().returned() != null) {

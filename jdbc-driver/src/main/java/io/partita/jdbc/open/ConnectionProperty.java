@@ -66,6 +66,17 @@ public enum ConnectionProperty {
             Long.MAX_VALUE,
             "Read units that a scan consumes in a second at most, so that it leaves some to others; 0 for as many as"
                     + " it can."),
+    WRITE_UNITS_PER_SECOND(
+            "writeUnitsPerSecond",
+            "0",
+            0,
+            Integer.MAX_VALUE,
+            "Write units that the statements, batches and imports of the connection consume in a second; 0 for as many as they can."),
+    VIEWS_FILE(
+            "viewsFile",
+            "",
+            Allowed.ANY_TEXT,
+            "A file of CREATE VIEW statements, which the connection gets as temporary views."),
     MAX_READ_UNITS(
             "maxReadUnits",
             "0",
@@ -238,6 +249,12 @@ public enum ConnectionProperty {
             "Where to look for credentials without user or profile: local is system properties, environment and default"
                     + " profile; full is the whole chain of the AWS SDK; auto is full for dynamodb://, else nowhere."),
     ROLE_ARN("roleArn", "", Allowed.ANY_TEXT, "The role to take on at Amazon, with the credentials that are given."),
+    MFA_CODE(
+            "mfaCode",
+            "",
+            Allowed.SECRET,
+            "The present code of the MFA device. The connections of one process share the session that it opens."),
+    MFA_SERIAL("mfaSerial", "", Allowed.ANY_TEXT, "The MFA device, unless the profile names it as mfa_serial."),
     REGION("region", "", Allowed.ANY_TEXT, "The region in whose name requests to an endpoint are signed."),
     ENDPOINT(
             "endpoint",
@@ -366,6 +383,8 @@ public enum ConnectionProperty {
     public boolean reachesStore() {
         return this == ARCHIVE
                 || this == EXECUTION
+                || this == VIEWS_FILE
+                || this == WRITE_UNITS_PER_SECOND
                 || this == TABLE_PREFIX
                 || EnumSet.range(THROTTLE, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -143,7 +144,8 @@ public final class ConnectionSettings {
                         number(ConnectionProperty.MAX_RECURSION_DEPTH)),
                 is(ConnectionProperty.PUSH_DOWN),
                 true,
-                Integer.parseInt(text(ConnectionProperty.EDITION)));
+                Integer.parseInt(text(ConnectionProperty.EDITION)),
+                List.of());
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

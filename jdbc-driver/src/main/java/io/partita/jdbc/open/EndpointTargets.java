@@ -80,7 +80,7 @@ final class EndpointTargets {
                 (int) settings.number(ConnectionProperty.RETRIES) + 1);
         return new StoreTarget.Endpoint(new StoreLocation.Endpoint(
                 addresses,
-                new EndpointOptions(credentials, region, transport, patience, cluster),
+                new EndpointOptions(withCode(credentials, settings), region, transport, patience, cluster),
                 settings.text(ConnectionProperty.TABLE_PREFIX)));
     }
 
@@ -145,6 +145,17 @@ final class EndpointTargets {
             throw refused("roleArn needs credentials that may assume the role; give user and password, or a profile");
         }
         return new Credentials.Role(role, credentials);
+    }
+
+    private static Credentials withCode(Credentials source, ConnectionSettings settings) throws SQLException {
+        String code = settings.text(ConnectionProperty.MFA_CODE).replace(" ", "");
+        String serial = settings.text(ConnectionProperty.MFA_SERIAL);
+        if (code.isEmpty() && serial.isEmpty()) {
+            return source;
+        } else if (!code.matches("\\d{6}") || source instanceof Credentials.Anonymous) {
+            throw refused("mfaCode takes the six digits that the device shows, beside a profile or an access key");
+        }
+        return new Credentials.WithCode(source, serial, new Secret(code));
     }
 
     private static Transport.Tls tls(ConnectionSettings settings) throws SQLException {

@@ -48,18 +48,20 @@ public final class StoreLease implements AutoCloseable {
         // A session makes no requests that the driver could repeat.
         boolean setsRetries =
                 !settings.text(ConnectionProperty.RETRIES).equals(ConnectionProperty.RETRIES.defaultValue());
-        SessionSource source =
-                execution.equals("driver") || (execution.equals("auto") && setsRetries) || settings.cache() != null
-                        ? null
-                        : store.sessions(
-                                settings.text(ConnectionProperty.TABLE_PREFIX),
-                                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
-                                Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
+        SessionSource source = execution.equals("driver")
+                        || (execution.equals("auto") && setsRetries)
+                        || settings.cache() != null
+                        || settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0
+                ? null
+                : store.sessions(
+                        settings.text(ConnectionProperty.TABLE_PREFIX),
+                        Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
+                        Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
         RemoteSession remote = source == null ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
-                    "execution=server got no session. That needs jdbc:partita:// without cache or proxy, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
+                    "execution=server got no session. That needs jdbc:partita:// without cache, proxy or writeUnitsPerSecond, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
         }
         return remote == null ? local : remote;
     }

@@ -44,12 +44,15 @@ public enum StatementKind {
             return RETURNING;
         } else if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.ChangingSettings
+                || plan instanceof Plan.ChangingTemporaryViews
                 || plan instanceof Plan.OfPort
                 || plan instanceof Plan.LockingTables
                 || plan instanceof Plan.SettingConstraints) {
             return TRANSACTING;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;
+        } else if (plan instanceof Plan.Bulk) {
+            return plan instanceof Plan.BulkWriting bulk && bulk.isDryRun() ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Staged staged) {
             return of(staged.main()).returnsRows ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Writing writing) {

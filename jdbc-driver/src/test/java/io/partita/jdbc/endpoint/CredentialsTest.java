@@ -260,23 +260,66 @@ class CredentialsTest {
         assertThat(refused(properties("profile", "no-session")).message()).contains("sso-session");
     }
 
-    @Test
-    void aRoleIsTakenOnWhereRolesAreGranted() throws Exception {
-        List<String> asked = new CopyOnWriteArrayList<>();
+    /** Starts a service that grants the requests which contain a text, and makes the SDK ask it. */
+    private HttpServer grants(String wanted, List<String> asked) throws IOException {
         HttpServer grants = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         grants.createContext("/", exchange -> {
             asked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-            boolean mayHaveIt = asked.get(asked.size() - 1).contains("role%2Freader");
-            byte[] answer = (mayHaveIt ? granted() : NOT_GRANTED).getBytes(StandardCharsets.UTF_8);
+            boolean mayHaveIt = asked.get(asked.size() - 1).contains(wanted);
+            byte[] answer = (mayHaveIt
+                            ? granted()
+                                    .replace(
+                                            "AssumeRole",
+                                            asked.get(asked.size() - 1).replaceFirst("Action=(\\w+).*", "$1"))
+                            : NOT_GRANTED)
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(mayHaveIt ? 200 : 403, answer.length);
             exchange.getResponseBody().write(answer);
             exchange.close();
         });
         grants.start();
+        System.setProperty(
+                "aws.endpointUrlSts", "http://127.0.0.1:" + grants.getAddress().getPort());
+        return grants;
+    }
+
+    @Test
+    void aCodeOfTheSecondFactorIsUsedOnce() throws Exception {
+        write("aws.configFile", """
+   [profile me]
+   aws_access_key_id = source
+   aws_secret_access_key = of-the-source
+   [profile admin]
+   region = us-east-1
+   role_arn = arn:aws:iam::000000000000:role/admin
+   source_profile = me
+   mfa_serial = my-own-device
+   """);
+        List<String> asked = new CopyOnWriteArrayList<>();
+        HttpServer grants = grants("SerialNumber=my-own-device&TokenCode=123456", asked);
         try {
-            System.setProperty(
-                    "aws.endpointUrlSts",
-                    "http://127.0.0.1:" + grants.getAddress().getPort());
+            works(properties("profile", "admin", "mfaCode", "123 456"));
+            works(properties("profile", "admin", "mfaCode", "123456"));
+            assertThat(asked).singleElement().asString().contains("role%2Fadmin");
+            works(properties("profile", "me", "mfaSerial", "my-own-device", "mfaCode", "123456"));
+            assertThat(asked).last().asString().contains("Action=GetSessionToken");
+            assertThat(refused(properties("profile", "admin")).message()).contains("the property mfaCode");
+            assertThat(refused(properties("profile", "admin", "mfaCode", "654321"))
+                            .message())
+                    .contains("a code works once")
+                    .doesNotContain("654321");
+            assertThat(refused(properties("profile", "me", "mfaCode", "123456")).message())
+                    .contains("mfaSerial");
+        } finally {
+            grants.stop(0);
+        }
+    }
+
+    @Test
+    void aRoleIsTakenOnWhereRolesAreGranted() throws Exception {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        HttpServer grants = grants("role%2Freader", asked);
+        try {
             String[] source = {"user", "source", "password", "of-the-source"};
             works(properties(source[0], source[1], source[2], source[3], "roleArn", "arn:aws:iam::1:role/reader"));
             assertThat(asked).hasSize(1);

@@ -128,7 +128,8 @@ class ConnectionUrlTest {
                         WorkLimits.DEFAULT,
                         true,
                         true,
-                        1));
+                        1,
+                        List.of()));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

@@ -20,6 +20,7 @@ options {
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
 // Those from WILDCARD to GROUP_AS are given by NestedWords.
+// Those from UNDO to TEMPORARY_VIEW are given by LeadingWords.
 // Those from CHAIN to TEMPORARY are given by SessionWords.
 tokens {
     CHAIN,
@@ -94,6 +95,10 @@ tokens {
     COMPUTED_NAME,
     KEY_AS,
     GROUP_AS,
+    UNDO,
+    JOB,
+    JOBS,
+    TEMPORARY_VIEW,
     ARRAY_BRACKETS
 }
 

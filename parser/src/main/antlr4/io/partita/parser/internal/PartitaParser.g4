@@ -28,6 +28,7 @@ statement
     | analyze
     | backup
     | restore
+    | undo
     | show
     | describe
     | begin
@@ -638,10 +639,15 @@ show
     | SHOW VIEWS (LIKE STRING)?
     | SHOW SEQUENCES
     | SHOW NODES
+    | SHOW (JOBS | JOB identifier)
     | SHOW BACKUPS ((FROM | FOR | OF) identifier)?
     | SHOW (CAPACITY | HOT KEYS | PARTITIONS | SCALING | REPLICAS | STATISTICS) ((FROM | FOR | OF)? identifier)?
     | SHOW ENTITIES (FROM | FOR | OF)? identifier
     | SHOW CREATE (TABLE | VIEW) identifier
+    ;
+
+undo
+    : UNDO hints? JOB identifier
     ;
 
 analyze

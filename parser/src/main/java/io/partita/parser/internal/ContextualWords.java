@@ -202,22 +202,22 @@ final class ContextualWords {
                         || before == PartitaLexer.COMMA)
                 && tokens.type(at + 3) == PartitaLexer.RPAREN
                 && !(tokens.type(at + 4) == PartitaLexer.AS && tokens.type(at + 5) == PartitaLexer.LPAREN)
-                && isName(tokens, at, "CHANGES");
+                && tokens.isName(at, "CHANGES");
     }
 
     /** The time after SINCE is constant, so no name in it can be FOLLOW. It ends with its clause. */
     private static void resolveChanges(TokenList tokens, int at) {
         tokens.setType(at, PartitaLexer.CHANGES);
         int next = at + 4;
-        if (isName(tokens, next, "SINCE")) {
+        if (tokens.isName(next, "SINCE")) {
             tokens.setType(next++, PartitaLexer.SINCE);
-            for (int depth = 0; !isName(tokens, next, "FOLLOW") && !endsTime(tokens.type(next), depth); next++) {
+            for (int depth = 0; !tokens.isName(next, "FOLLOW") && !endsTime(tokens.type(next), depth); next++) {
                 depth += tokens.type(next) == PartitaLexer.LPAREN
                         ? 1
                         : tokens.type(next) == PartitaLexer.RPAREN ? -1 : 0;
             }
         }
-        if (isName(tokens, next, "FOLLOW")) {
+        if (tokens.isName(next, "FOLLOW")) {
             tokens.setType(next, PartitaLexer.FOLLOW);
         }
     }
@@ -234,11 +234,6 @@ final class ContextualWords {
                     PartitaLexer.ORDER -> depth == 0;
             default -> false;
         };
-    }
-
-    private static boolean isName(TokenList tokens, int at, String name) {
-        return tokens.type(at) == PartitaLexer.IDENTIFIER
-                && tokens.get(at).getText().equalsIgnoreCase(name);
     }
 
     /** Whether FOR begins a locking clause. In {@code SUBSTRING(a FOR share - 1)} a column follows it. */

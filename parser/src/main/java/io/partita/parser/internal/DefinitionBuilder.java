@@ -68,6 +68,7 @@ final class DefinitionBuilder {
         PartitaParser.CreateViewContext view = context.createView();
         return new CreateView(
                 view.REPLACE() != null,
+                view.TEMPORARY_VIEW() != null,
                 view.ifNotExists() != null,
                 name(view.identifier()),
                 builders.names().optionalColumns(view.columnNames()),

@@ -91,7 +91,7 @@ final class NestedWords {
                 }
             }
             case PartitaLexer.IDENTIFIER -> {
-                if (open.part == Part.OTHER && open.pivot < 0 && mayBeginQuery(at) && is(at, "PIVOT")) {
+                if (open.part == Part.OTHER && open.pivot < 0 && mayBeginQuery(at) && tokens.isName(at, "PIVOT")) {
                     open.pivot = at;
                 }
             }
@@ -176,7 +176,7 @@ final class NestedWords {
     }
 
     private void relation(int at) {
-        if (is(at, "UNPIVOT") && beginsUnpivoted(at + 1)) {
+        if (tokens.isName(at, "UNPIVOT") && beginsUnpivoted(at + 1)) {
             tokens.setType(at, PartitaLexer.UNPIVOT_VALUE);
         } else if (beginsLiteral(at)) {
             marks.put(at, PartitaLexer.RANGED_VALUE);
@@ -222,10 +222,5 @@ final class NestedWords {
         return type == PartitaLexer.IDENTIFIER
                 || type == PartitaLexer.QUOTED_NAME
                 || (Words.isWord(type) && !Words.isReserved(type));
-    }
-
-    private boolean is(int at, String word) {
-        return tokens.type(at) == PartitaLexer.IDENTIFIER
-                && tokens.get(at).getText().equalsIgnoreCase(word);
     }
 }

@@ -122,7 +122,7 @@ final class QueryBuilder {
         } else if (body instanceof Nested nested) {
             return new Nested(nested.query().with(hinted(nested.query().body(), written)), nested.position());
         } else if (body instanceof Select select) {
-            List<Hint> hints = new ArrayList<>(hints(written));
+            List<Hint> hints = new ArrayList<>(hintsOfQuery(written));
             hints.addAll(select.hints());
             return new Select(
                     hints,
@@ -294,7 +294,7 @@ final class QueryBuilder {
                 : Optional.of(builders.relations().from(context.source));
         List<GroupItem> groups = groups(context.groups);
         return new Select(
-                hints(context.hinted),
+                hintsOfQuery(context.hinted),
                 context.quantifier != null && context.quantifier.getType() == PartitaParser.DISTINCT,
                 context.first == null ? List.of() : builders.expressions().expressions(context.first.expressions()),
                 outputs(context),
@@ -408,6 +408,19 @@ final class QueryBuilder {
         }
         return new SortItem(
                 builders.expressions().expression(context.expression()), direction, nulls, source.position(context));
+    }
+
+    /** A query without a table has no binder for its hints, and a misplaced DRY_RUN must not let the write happen. */
+    private List<Hint> hintsOfQuery(PartitaParser.@Nullable HintsContext context) {
+        List<Hint> hints = hints(context);
+        for (Hint hint : hints) {
+            if (hint.isBulk()) {
+                throw source.failure(
+                        hint.position(),
+                        "the hint " + hint.name() + " stands directly after INSERT, UPDATE, DELETE or MERGE");
+            }
+        }
+        return hints;
     }
 
     List<Hint> hints(PartitaParser.@Nullable HintsContext context) {

@@ -50,6 +50,9 @@ final class StatementBuilder {
             case PartitaParser.RULE_create -> builders.definitions().create((PartitaParser.CreateContext) statement);
             case PartitaParser.RULE_drop -> {
                 PartitaParser.DropContext drop = (PartitaParser.DropContext) statement;
+                if (drop.JOB() != null) {
+                    yield new Statement.DropJob(!drop.ifExists().isEmpty(), name(drop.identifier(0)), position);
+                }
                 yield drop.BACKUP() == null
                         ? builders.definitions().drop(drop)
                         : new Statement.DropBackup(
@@ -59,6 +62,10 @@ final class StatementBuilder {
             }
             case PartitaParser.RULE_alter -> builders.definitions().alter((PartitaParser.AlterContext) statement);
             case PartitaParser.RULE_comment -> builders.definitions().comment((PartitaParser.CommentContext) statement);
+            case PartitaParser.RULE_undo -> {
+                PartitaParser.UndoContext undo = (PartitaParser.UndoContext) statement;
+                yield new Statement.UndoJob(builders.queries().hints(undo.hints()), name(undo.identifier()), position);
+            }
             case PartitaParser.RULE_analyze ->
                 new Statement.Analyze(
                         ((PartitaParser.AnalyzeContext) statement)
@@ -182,6 +189,8 @@ final class StatementBuilder {
         Optional<Identifier> table = Optional.ofNullable(context.identifier()).map(this::name);
         if (context.BACKUPS() != null) {
             return new Statement.ShowBackups(table, position);
+        } else if (context.JOBS() != null || context.JOB() != null) {
+            return new Statement.ShowJobs(table, position);
         } else if (context.CAPACITY() != null) {
             return new Statement.ShowReport(Statement.TableReport.CAPACITY, table, position);
         } else if (context.HOT() != null) {

@@ -31,6 +31,9 @@ public final class StatementReader {
         boolean isSql = spelling != Spelling.PARTIQL;
         Source source = new Source(text);
         TokenList written = TokenList.of(source, isSql);
+        if (isSql) {
+            LeadingWords.resolve(written);
+        }
         if (isSql && SessionWords.resolve(source, written)) {
             return new SessionBuilder(source, written).read();
         }

@@ -197,4 +197,9 @@ final class TokenList implements TokenStream {
         }
         return new TokenList(lexer, all.toArray(CommonToken[]::new));
     }
+
+    /** Whether a token is this word without quotes, and no keyword. */
+    boolean isName(int at, String word) {
+        return type(at) == PartitaLexer.IDENTIFIER && get(at).getText().equalsIgnoreCase(word);
+    }
 }

@@ -37,8 +37,8 @@ final class UnsupportedStatements {
                     "(" + OBJECT + "|REFRESH )MATERIALIZED VIEW .*",
                     "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
             new Refused(
-                    "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? .*",
-                    "temporary tables, views and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
+                    "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? (?!VIEW ).*",
+                    "temporary tables and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
             new Refused(
                     OBJECT
                             + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*",

@@ -12,4 +12,9 @@ public record Hint(String name, List<String> arguments, Position position) imple
     public Hint {
         arguments = List.copyOf(arguments);
     }
+
+    /** Whether it says how a whole write runs, and not how a table is read. */
+    public boolean isBulk() {
+        return name.equals("DRY_RUN") || name.equals("RATE") || name.equals("JOB");
+    }
 }

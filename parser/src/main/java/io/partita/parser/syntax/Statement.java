@@ -598,6 +598,7 @@ public sealed interface Statement extends Node {
      */
     record CreateView(
             boolean orReplace,
+            boolean isTemporary,
             boolean ifNotExists,
             Identifier view,
             List<Identifier> columns,
@@ -711,6 +712,13 @@ public sealed interface Statement extends Node {
     record ShowCreateTable(Identifier table, Position position) implements Statement {}
 
     record ShowCreateView(Identifier view, Position position) implements Statement {}
+
+    /** {@code SHOW JOBS}, or {@code SHOW JOB name} for the conflicts of one. */
+    record ShowJobs(Optional<Identifier> job, Position position) implements Statement {}
+
+    record UndoJob(List<Hint> hints, Identifier job, Position position) implements Statement {}
+
+    record DropJob(boolean ifExists, Identifier job, Position position) implements Statement {}
 
     record ShowSequences(Position position) implements Statement {}
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 record CommandTag(String words, boolean hasCount) {
     private static final Set<String> AFTER_WITH = Set.of("SELECT", "INSERT", "UPDATE", "DELETE", "MERGE", "");
     private static final Set<String> BEFORE_OBJECT =
-            Set.of("OR", "REPLACE", "UNIQUE", "UNLOGGED", "GLOBAL", "LOCAL", "RECURSIVE");
+            Set.of("OR", "REPLACE", "UNIQUE", "UNLOGGED", "GLOBAL", "LOCAL", "RECURSIVE", "TEMP", "TEMPORARY");
 
     static CommandTag of(String statement) {
         ScriptReader words = new ScriptReader(statement);
@@ -20,9 +20,9 @@ record CommandTag(String words, boolean hasCount) {
             verb = first(words, AFTER_WITH::contains);
         }
         return switch (verb) {
-            case "SELECT", "VALUES", "TABLE", ")", "" -> new CommandTag("SELECT", true);
+            case "SELECT", "PIVOT", "VALUES", "TABLE", ")", "" -> new CommandTag("SELECT", true);
             case "INSERT", "UPSERT", "REPLACE" -> new CommandTag("INSERT 0", true);
-            case "UPDATE", "DELETE", "MERGE", "COPY", "FETCH", "MOVE" -> new CommandTag(verb, true);
+            case "UPDATE", "DELETE", "MERGE", "UNDO", "COPY", "FETCH", "MOVE" -> new CommandTag(verb, true);
             default -> new CommandTag(uncounted(verb, words), false);
         };
     }

@@ -107,8 +107,9 @@ final class SessionCommands {
             }
             case SEQUENCES -> session.connection().forgetDrawnNumbers();
             case ALL -> discardAll(session);
-            case PLANS, TEMPORARY -> {
-                // Pools send these to clean a session, which has no such things of its own.
+            case TEMPORARY -> session.connection().dropTemporaryViews();
+            case PLANS -> {
+                // Pools send this to clean a session, which has no plans of its own.
             }
         }
     }
@@ -122,6 +123,7 @@ final class SessionCommands {
         session.settings().resetAll();
         session.connection().forgetDrawnNumbers();
         session.connection().releaseAdvisoryLocks();
+        session.connection().dropTemporaryViews();
     }
 
     private record Declare(ClientSession session, String name, boolean isHeld, String query) implements SessionCommand {

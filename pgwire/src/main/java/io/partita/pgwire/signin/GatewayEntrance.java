@@ -10,6 +10,7 @@ import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.jdbc.open.ViewsFile;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
 import io.partita.session.service.Sessions;
@@ -29,6 +30,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
             ConnectionProperty.USER,
             ConnectionProperty.PASSWORD,
             ConnectionProperty.SESSION_TOKEN,
+            ConnectionProperty.MFA_CODE,
             ConnectionProperty.PROFILE);
 
     /** The id and the token of a key become headers of requests. */
@@ -46,6 +48,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
         this.url = url;
         this.properties = Entrance.inDialect(url, given);
         this.asksForKeys = asksForKeys;
+        ViewsFile.check(ConnectionUrl.settings(url, properties));
         if (asksForKeys) {
             requireKeysDecide();
         }

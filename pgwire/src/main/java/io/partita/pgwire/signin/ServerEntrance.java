@@ -8,6 +8,7 @@ import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.ViewsFile;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
 import io.partita.session.service.Sessions;
@@ -16,9 +17,14 @@ import io.partita.session.service.WatchedSession;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 
 /** The entrance of a server or node. A client proves its access key by SCRAM, and gets the workspace that the driver's sessions of that key have. */
 public final class ServerEntrance implements Entrance {
+    /** The properties that no session can change, and that still apply within a server. */
+    private static final Set<ConnectionProperty> OF_SERVER = Set.of(
+            ConnectionProperty.TABLE_PREFIX, ConnectionProperty.VIEWS_FILE, ConnectionProperty.WRITE_UNITS_PER_SECOND);
+
     private final SessionHost host;
     private final ConnectionSettings settings;
     private final Scram scram = new Scram();
@@ -33,13 +39,16 @@ public final class ServerEntrance implements Entrance {
     public static ConnectionSettings settings(Map<String, String> properties) throws SQLException {
         for (String name : properties.keySet()) {
             ConnectionProperty property = ConnectionProperty.named(name);
-            if (property.reachesStore() && property != ConnectionProperty.TABLE_PREFIX) {
+            if (property.reachesStore() && !OF_SERVER.contains(property)) {
                 throw WireError.BAD_SETTING.of(
                         name + " says how a driver reaches a database, and does not apply within a server");
             }
         }
-        return ConnectionUrl.parse(ConnectionUrl.PREFIX + "mem:", Entrance.inDialect("", properties))
+        ConnectionSettings settings = ConnectionUrl.parse(
+                        ConnectionUrl.PREFIX + "mem:", Entrance.inDialect("", properties))
                 .settings();
+        ViewsFile.check(settings);
+        return settings;
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.query.CatalogResults;
 import io.partita.planner.bind.query.LockingQueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
+import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.bind.write.CopyBinder;
 import io.partita.planner.bind.write.StageBinder;
 import io.partita.planner.bind.write.WriteBinding;
@@ -57,6 +58,8 @@ public final class StatementBinder {
     private BoundStatement explainable(Statement statement) {
         if (statement instanceof Statement.Explain explain) {
             return explained(explain);
+        } else if (BulkBinder.isBulk(statement)) {
+            return BulkBinder.bind(statement, this::explainable);
         }
         stages.bind(statement);
         BoundStatement main = main(statement);
@@ -99,6 +102,10 @@ public final class StatementBinder {
             return planned(new CopyBinder(binding).bind(copy));
         } else if (statement instanceof Statement.CopyTo copy) {
             return planned(new CopyBinder(binding).bind(copy));
+        }
+        Plan ofTemporaryViews = new TemporaryViewBinder(binding).bind(statement);
+        if (ofTemporaryViews != null) {
+            return planned(ofTemporaryViews);
         }
         BoundStatement ofSession = new SessionBinder(binding).bind(statement);
         return ofSession != null ? ofSession : planned(other(statement));
@@ -157,6 +164,9 @@ public final class StatementBinder {
         @Nullable Plan definition = new DefinitionBinder(binding).bind(statement);
         if (definition == null) {
             definition = TransactionBinder.bind(statement);
+        }
+        if (definition == null) {
+            definition = BulkBinder.ofJobs(statement);
         }
         if (definition == null) {
             definition = new BackupBinder(binding.catalog(), this::timestamp, binding.warnings()::add).bind(statement);

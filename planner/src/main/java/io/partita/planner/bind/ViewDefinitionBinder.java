@@ -49,7 +49,7 @@ public final class ViewDefinitionBinder {
     }
 
     /** The plan of CREATE VIEW, once its query has been bound. */
-    Plan create(CreateView create) {
+    Plan.CreatingView create(CreateView create) {
         return create(
                 create,
                 binding.text(),
@@ -94,6 +94,16 @@ public final class ViewDefinitionBinder {
         checkNames(
                 create,
                 bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views));
+        for (String read : create.isTemporary() ? Set.<String>of() : views.opened()) {
+            if (binding.catalog()
+                    .temporaryView(new Identifier(read, true, Position.NONE))
+                    .isPresent()) {
+                throw invalid(
+                        "\"" + read
+                                + "\" is a temporary view, which a stored one can neither read nor replace; write CREATE TEMPORARY VIEW",
+                        name.position());
+            }
+        }
         String mark = edition > 1 && views.ofEdition().contains(stored) ? View.markOf(edition) : "";
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
@@ -177,8 +187,14 @@ public final class ViewDefinitionBinder {
                         position);
             }
         }
-        CreateView copy =
-                new CreateView(false, false, rename.name(), ViewBinder.names(view), ViewBinder.parse(view), position);
+        CreateView copy = new CreateView(
+                false,
+                binding.catalog().temporaryView(rename.view()).isPresent(),
+                false,
+                rename.name(),
+                ViewBinder.names(view),
+                ViewBinder.parse(view),
+                position);
         return new Plan.RenamingView(view, create(copy, view.query(), view.dialect(), view.edition()));
     }
 

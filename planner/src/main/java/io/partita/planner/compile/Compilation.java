@@ -13,6 +13,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
+import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -46,7 +47,7 @@ final class Compilation {
      */
     Compilation(String text, SqlCatalog catalog, SessionOptions options) {
         this.text = text;
-        this.catalog = catalog;
+        this.catalog = catalog.with(options.temporaryViews());
         this.options = options;
         Statement written = parse(text, options.dialect());
         this.statement = options.dialect().has(Meaning.POSTGRESQL_NAMES) && SqlDefinitions.include(written, catalog)
@@ -73,6 +74,9 @@ final class Compilation {
 
     /** Whether statements of one shape can share a plan: an EXPLAIN shows its literals. */
     boolean sharesPlans() {
+        if (BulkBinder.isBulk(statement)) {
+            return false;
+        }
         return (statement instanceof Statement.QueryStatement query
                         && query.query().with().stream()
                                 .noneMatch(table -> table.query().body() instanceof Query.Effect))

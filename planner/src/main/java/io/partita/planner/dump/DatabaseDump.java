@@ -43,17 +43,19 @@ public record DatabaseDump<E extends Exception>(
     }
 
     /** Writes the script, and returns warnings about what it does not recreate. */
-    public List<String> write(boolean hasRows) throws E, IOException {
-        DumpedSchema schema = DumpedSchema.read(catalog, options, hasRows);
-        requireReadable(SystemTable.VIEWS);
-        requireReadable(SystemTable.TYPES);
+    public List<String> write(DumpedPart part, boolean hasRows) throws E, IOException {
+        DumpedSchema schema = DumpedSchema.read(catalog, options, part, hasRows);
+        if (part.isWhole()) {
+            requireReadable(SystemTable.VIEWS);
+            requireReadable(SystemTable.TYPES);
+        }
         script.write(
                 FIRST_LINE + "-- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE\n");
         writeStatements(schema.beforeRows());
         if (hasRows) {
             writeRows(schema.tables());
         }
-        DumpedSchema afterwards = DumpedSchema.read(catalog, options, hasRows);
+        DumpedSchema afterwards = DumpedSchema.read(catalog, options, part, hasRows);
         if (!afterwards.hasDefinitionsOf(schema)) {
             throw new QueryException(
                     QueryErrorCode.TRANSACTION_CONFLICT,

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the rows of one table as INSERT statements, a row a line. It holds one row at a time. */
-final class DumpedRows {
+public final class DumpedRows {
     private static final int STATEMENT_ROWS = 500;
     private static final int STATEMENT_CHARACTERS = 100_000;
 
@@ -56,8 +56,13 @@ final class DumpedRows {
                         .map(key -> "\"partita$row\"." + TypeName.quoted(key))
                         .collect(Collectors.joining(", ", " ORDER BY ", ""))
                 : "";
-        return "SELECT /*+ SCAN(allow) CONSISTENT NO_INDEX(\"partita$row\") " + (order.isEmpty() ? "SEGMENTS(1) " : "")
-                + "*/ VALUE \"partita$row\" FROM " + TypeName.quoted(table.name()) + " AS \"partita$row\"" + order;
+        return wholeItems(table, order.isEmpty() ? "SEGMENTS(1) " : "") + order;
+    }
+
+    /** The query for all items of a table, each as one map. */
+    public static String wholeItems(SqlTable table, String furtherHints) {
+        return "SELECT /*+ SCAN(allow) CONSISTENT NO_INDEX(\"partita$row\") " + furtherHints
+                + "*/ VALUE \"partita$row\" FROM " + TypeName.quoted(table.name()) + " AS \"partita$row\"";
     }
 
     void add(Map<String, AttributeValue> item) throws IOException {

@@ -27,23 +27,26 @@ import java.util.stream.Collectors;
  * @param positions the statements that set the sequences
  * @param warnings what the statements do not recreate
  */
-record DumpedSchema(
+public record DumpedSchema(
         List<SqlTable> tables,
         List<String> beforeRows,
         List<String> afterRows,
         List<String> positions,
         List<String> warnings) {
 
-    static DumpedSchema read(SqlCatalog catalog, SessionOptions options, boolean hasRows) {
+    public static DumpedSchema read(SqlCatalog catalog, SessionOptions options, DumpedPart part, boolean hasRows) {
         catalog.invalidateAll();
-        List<SqlTable> tables = catalog.tableNames().stream()
-                .filter(name -> !SystemTable.contains(name))
+        List<SqlTable> tables = (part.isWhole()
+                        ? catalog.tableNames().stream().filter(name -> !SystemTable.contains(name))
+                        : part.tables().keySet().stream().sorted())
                 .map(name -> requireReadable(catalog.settled(catalog.table(name), TableIntent.READ, options)))
                 .toList();
-        DumpedSequences sequences = new DumpedSequences(catalog.sequences().all(), tables);
+        DumpedSequences sequences = new DumpedSequences(
+                part.sequences(tables, catalog),
+                tables.stream().map(table -> part.renamed(table, catalog)).toList());
         List<String> before = new ArrayList<>();
         List<String> after = new ArrayList<>();
-        for (UserType type : types(catalog, tables)) {
+        for (UserType type : types(catalog, tables, part)) {
             if (type instanceof Domain domain) {
                 before.add(domain(domain));
                 after.addAll(checks(domain, hasRows));
@@ -56,16 +59,17 @@ record DumpedSchema(
         List<String> warnings = new ArrayList<>();
         before.addAll(sequences.creation());
         for (SqlTable table : tables) {
-            DumpedTable dumped = new DumpedTable(table, catalog, sequences);
+            DumpedTable dumped = new DumpedTable(table, part, catalog, sequences);
             before.addAll(dumped.creation());
             after.addAll(dumped.uniques());
             constraints.addAll(dumped.constraints(hasRows));
-            replicas.addAll(dumped.replicas());
+            replicas.addAll(part.isWhole() ? dumped.replicas() : List.of());
+            warnings.addAll(dumped.foreignKeysLeftOut());
             dumped.omissions(catalog.attachments(table.name())).ifPresent(warnings::add);
             dumped.localTimes().ifPresent(warnings::add);
         }
         after.addAll(constraints);
-        after.addAll(DumpedViews.creation(catalog, warnings::add));
+        after.addAll(part.isWhole() ? DumpedViews.creation(catalog, warnings::add) : List.of());
         after.addAll(replicas);
         if (!replicas.isEmpty()) {
             warnings.add(
@@ -105,10 +109,12 @@ record DumpedSchema(
     }
 
     /** A restored table may have the only copy of a type. */
-    private static List<UserType> types(SqlCatalog catalog, List<SqlTable> tables) {
-        Map<String, UserType> types = new TreeMap<>(catalog.types().all());
+    private static List<UserType> types(SqlCatalog catalog, List<SqlTable> tables, DumpedPart part) {
+        Map<String, UserType> types =
+                new TreeMap<>(part.isWhole() ? catalog.types().all() : Map.of());
         tables.forEach(table ->
                 table.rules().declarations().types().values().forEach(type -> types.putIfAbsent(type.name(), type)));
+        types.keySet().removeAll(part.present());
         return List.copyOf(types.values());
     }
 

@@ -24,18 +24,20 @@ import java.util.stream.Stream;
 /** The definition of one table: the statements before its rows, and those after them. */
 final class DumpedTable {
     private final SqlTable table;
+    private final DumpedPart part;
     private final String name;
     private final DefinitionText text;
     private final DumpedSequences sequences;
 
-    DumpedTable(SqlTable table, SqlCatalog catalog, DumpedSequences sequences) {
-        this.table = table;
+    DumpedTable(SqlTable source, DumpedPart part, SqlCatalog catalog, DumpedSequences sequences) {
+        this.part = part;
+        this.table = part.renamed(source, catalog);
         this.name = RuleText.ofName(table.name());
         this.sequences = sequences;
         this.text = DefinitionText.forDump(
-                catalog.withCapacity(table.definition()),
-                catalog.timeToLive(table.name()),
-                catalog.historyDays(table.name()),
+                catalog.withCapacity(source.definition()).withName(table.name()),
+                catalog.timeToLive(source.name()),
+                catalog.historyDays(source.name()),
                 sequences.identityOptions(table));
     }
 
@@ -97,17 +99,32 @@ final class DumpedTable {
      */
     List<String> constraints(boolean hasRows) {
         Stream<String> added = table.rules().constraints().stream()
-                .filter(constraint -> !(constraint instanceof TableConstraint.Unique))
+                .filter(constraint -> !(constraint instanceof TableConstraint.Unique) && !isLeftOut(constraint))
                 .map(constraint -> "ALTER TABLE " + name + " ADD " + text.constraint(constraint)
                         + (hasRows && constraint.isEnforced() ? " NOT VALID" : ""));
         return Stream.concat(added, constraintComments()).toList();
+    }
+
+    private boolean isLeftOut(TableConstraint constraint) {
+        return constraint instanceof TableConstraint.ForeignKey key && !part.hasParent(key.parent());
+    }
+
+    /** A warning for each foreign key whose parent is not in the dump. */
+    List<String> foreignKeysLeftOut() {
+        return table.rules().constraints().stream()
+                .filter(this::isLeftOut)
+                .map(key -> "a foreign key is left out; once its parent is there, run ALTER TABLE " + name + " ADD "
+                        + text.constraint(key))
+                .toList();
     }
 
     private Stream<String> constraintComments() {
         Map<String, String> comments = table.rules().declarations().notes().comments();
         return Stream.concat(
                         Stream.of(TableKeys.keyName(table.definition())),
-                        table.rules().constraints().stream().map(TableConstraint::name))
+                        table.rules().constraints().stream()
+                                .filter(constraint -> !isLeftOut(constraint))
+                                .map(TableConstraint::name))
                 .flatMap(constraint -> Stream.ofNullable(comments.get(TableKeys.indexName(constraint)))
                         .map(comment -> "COMMENT ON CONSTRAINT " + RuleText.ofName(constraint) + " ON " + name + " IS "
                                 + StoredLiteral.text(comment)));

@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Stored values as literals of one line. Maps and sets are sorted, so equal values have the same text. */
-final class StoredLiteral {
+public final class StoredLiteral {
     /** A number with more zeros than this gets an exponent. */
     private static final int PLAIN_SCALE = 38;
 
     private StoredLiteral() {}
 
     /** The literal of a value, or MISSING for null. */
-    static String of(@Nullable AttributeValue value) {
+    public static String of(@Nullable AttributeValue value) {
         if (value == null) {
             return "MISSING";
         }

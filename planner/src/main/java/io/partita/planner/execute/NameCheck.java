@@ -47,6 +47,8 @@ public final class NameCheck {
         boolean isQuery = plan instanceof Plan.Reading || plan instanceof Plan.Locking;
         if (plan instanceof Plan.Explaining explaining && explaining.analyze()) {
             return before(explaining.plan(), arguments);
+        } else if (plan instanceof Plan.BulkWriting bulk) {
+            return before(bulk.writing(), arguments);
         } else if (plan instanceof Plan.Writing ? isStrict || readsAny() : isQuery && isStrict) {
             dryRun(plan, arguments);
             return executor;

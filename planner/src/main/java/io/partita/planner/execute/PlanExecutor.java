@@ -44,6 +44,7 @@ import io.partita.planner.execute.write.StepsWriter;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteResult;
 import io.partita.planner.execute.write.Written;
+import io.partita.planner.execute.write.bulk.BulkTarget;
 import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.transaction.AtomicStatement;
 import io.partita.planner.execute.write.transaction.LockedRows;
@@ -153,6 +154,8 @@ public final class PlanExecutor {
             return new Outcome.Rows(query(reading, arguments, execution, in -> QueryOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
             return write(writing, arguments, execution, StatementRules.Step::finish);
+        } else if (plan instanceof Plan.Bulk bulk) {
+            return translating(() -> bulk(bulk, arguments, execution));
         } else if (plan instanceof Plan.Staged staged) {
             if (transaction == null
                     && (execution.isInDraft()
@@ -213,7 +216,10 @@ public final class PlanExecutor {
             return new Outcome.Done();
         } else if (plan instanceof Plan.Showing showing) {
             return new Outcome.Rows(ShownRows.of(
-                    showing, catalog, transactions.store(), execution.options().dialect()));
+                    showing,
+                    catalog.with(execution.options().temporaryViews()),
+                    transactions.store(),
+                    execution.options().dialect()));
         } else if (plan instanceof Plan.Describing describing) {
             return new Outcome.Rows(ShownRows.of(describing, catalog, transactions.store()));
         } else if (plan instanceof Plan.CopyingIn || plan instanceof Plan.CopyingOut) {
@@ -259,6 +265,25 @@ public final class PlanExecutor {
                 ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
                         .forEachRow(transaction, direct(execution).store))
                 : direct(execution);
+    }
+
+    private Outcome bulk(Plan.Bulk plan, Arguments arguments, Execution execution) {
+        boolean isDryRun = plan instanceof Plan.BulkWriting write && write.isDryRun();
+        if (transaction != null && (!isDryRun || transaction.hasWrites())) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_REFUSED,
+                    isDryRun
+                            ? "a dry run would not see the writes of this transaction; commit them first"
+                            : "RATE and jobs write item by item, and no rollback undoes that; send the statement by itself, with autocommit");
+        }
+        PlanExecutor alone = new PlanExecutor(this, transactions.store(), null);
+        return new BulkRun(new BulkTarget(
+                        catalog,
+                        alone.context(arguments, execution, true),
+                        write -> alone.forEachRow(write, execution).store,
+                        write -> alone.constrained(write, arguments, execution),
+                        alone::written))
+                .execute(plan);
     }
 
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
@@ -595,7 +620,12 @@ public final class PlanExecutor {
         Forecast forecast = Forecast.of(plan.plan(), arguments, execution.options(), evidence);
         Actual actual = plan.analyze() ? analyze(plan.plan(), arguments, execution) : null;
         PlanExplanation explanation = PlanExplanation.of(plan.plan(), arguments, forecast, actual)
-                .with("scan policy", PlannedScans.verdicts(plan.plan(), forecast, context(arguments, execution)))
+                .with(
+                        "scan policy",
+                        PlannedScans.verdicts(
+                                plan.plan() instanceof Plan.BulkWriting bulk ? bulk.writing() : plan.plan(),
+                                forecast,
+                                context(arguments, execution)))
                 .with("advice", OrderAdvice.of(plan.plan(), context(arguments, execution)));
         List<String> lines = plan.format() == ExplainFormat.JSON
                 ? List.of(explanation.json())

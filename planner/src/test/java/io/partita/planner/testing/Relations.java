@@ -129,7 +129,8 @@ public final class Relations {
                 new WorkLimits(0, 10),
                 true,
                 true,
-                1);
+                1,
+                List.of());
     }
 
     /** An execution that may hold so much. */

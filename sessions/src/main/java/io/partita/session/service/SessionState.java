@@ -180,6 +180,7 @@ final class SessionState {
                 && !statement.execution().options().draftsDefinitions(query.capabilities());
         if (plan instanceof Plan.Transacting
                 || plan instanceof Plan.ChangingSettings
+                || plan instanceof Plan.ChangingTemporaryViews
                 || plan instanceof Plan.OfPort
                 || (plan instanceof Plan.LockingTables && !inTransaction)
                 || (request.isBatch() && (plan instanceof Plan.Reading || isOnlyRehearsed))) {

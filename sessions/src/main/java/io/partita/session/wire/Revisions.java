@@ -10,6 +10,7 @@ import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import io.partita.planner.model.session.WorkLimits;
@@ -19,6 +20,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueOrigin;
+import java.util.List;
 
 /**
  * The messages of every revision of the protocol. A released revision never changes. A new component, constant or case
@@ -112,6 +114,9 @@ final class Revisions {
             .with(Reply.Held.class, "NOTHING STATE WORK")
             .with(Execution.Progress.class, "task rows total")
             .adding(3, SessionOptions.class, "edition", 1)
+            .adding(3, SessionOptions.class, "temporaryViews", List.of())
+            .with(TemporaryView.class, "name columns query")
+            .adding(3, QueryErrorCode.class, "WRONG_STATE", QueryErrorCode.NOTHING_DRAWN)
             .adding(3, WorkLimits.class, "maxWriteBytes", 0L)
             .adding(3, Reply.Held.class, "DRAFT", Reply.Held.WORK)
             .adding(3, SessionRequest.Commit.class, "sparesLocks", false)

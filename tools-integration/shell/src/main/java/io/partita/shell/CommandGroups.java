@@ -17,7 +17,7 @@ final class CommandGroups implements IHelpSectionRenderer {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Query and change data:", List.of("sql", "workbench")),
-            new Group("Import and export files:", List.of("import", "export", "dump")),
+            new Group("Move data:", List.of("import", "export", "dump", "copy", "diff")),
             new Group("React to changes:", List.of("trigger")),
             new Group("Back up and restore:", List.of("backup")),
             new Group("Run servers and clusters:", List.of("server", "node", "cluster", "cache", "gateway")),

@@ -11,6 +11,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -54,6 +55,12 @@ final class DumpCommand implements Callable<Integer> {
     @Option(names = "--schema-only", description = "Leave out the rows and the positions of sequences.")
     private boolean schemaOnly;
 
+    @Option(
+            names = "--table",
+            paramLabel = "TABLE",
+            description = "Only this table, with its types and sequences. Can be repeated.")
+    private List<String> tables = new ArrayList<>();
+
     @Mixin
     private DatabaseOptions database;
 
@@ -73,7 +80,7 @@ final class DumpCommand implements Callable<Integer> {
         AtomicLong done = new AtomicLong();
         List<String> warnings;
         try {
-            warnings = connection.dump(script, !schemaOnly, (task, rows, total) -> {
+            warnings = connection.dump(script, tables, !schemaOnly, (task, rows, total) -> {
                 done.set(rows);
                 progress.at(total < rows ? -1 : (double) rows / total, rows);
             });

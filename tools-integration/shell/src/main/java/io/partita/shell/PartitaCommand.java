@@ -32,6 +32,8 @@ import picocli.CommandLine.Spec;
             ImportCommand.class,
             ExportCommand.class,
             DumpCommand.class,
+            CopyTableCommand.class,
+            DiffCommand.class,
             TriggerCommand.class,
             BackupCommand.class,
             ServerCommand.class,

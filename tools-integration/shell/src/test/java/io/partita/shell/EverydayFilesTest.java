@@ -14,7 +14,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -286,5 +289,32 @@ class EverydayFilesTest {
                 .toArray());
         assertThat(run.code()).as(run.errors()).isEqualTo(exitCode);
         return run;
+    }
+
+    @Test
+    void aMalformedValueOfDynamoDbJsonIsNamedAndAModelMayHavePlainJson(@TempDir Path files) throws Exception {
+        String database = "jdbc:partita:mem:" + UUID.randomUUID();
+        Path lines = Files.writeString(files.resolve("items.json"), """
+   {"id": {"S": "a"}, "note": {"S": null}}
+   {"id": {"S": "b"}, "size": {"n": "1"}}
+   {"id": {"S": "c"}}
+   """);
+        assertThat(CommandRun.of("import", database, lines, "--table", "lines", "--create", "--key", "id")
+                        .errors())
+                .contains("line 1: note: ", "line 2: size: ");
+
+        Path model = Files.writeString(files.resolve("model.json"), """
+   {"ModelName": "m", "DataModel": [{"TableName": "app", "KeyAttributes": {"PartitionKey": {"AttributeName": "id", "AttributeType": "S"}},
+    "TableData": [{"id": {"S": "a"}, "m": {"M": {"plain": [1, {"deep": 2}], "typed": {"N": "4"}}}}]}]}
+   """);
+        assertThat(CommandRun.of("import", database, model, "--table", "app", "--create")
+                        .code())
+                .isZero();
+        try (Connection connection = DriverManager.getConnection(database)) {
+            assertThat(connection
+                            .createStatement()
+                            .executeUpdate("DELETE FROM app WHERE m = {'plain': [1, {'deep': 2}], 'typed': 4}"))
+                    .isOne();
+        }
     }
 }

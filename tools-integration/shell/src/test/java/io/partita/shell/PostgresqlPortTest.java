@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.remote.doctored.AmazonImitation;
+import io.partita.engine.remote.doctored.Answer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -29,6 +32,8 @@ class PostgresqlPortTest {
             gateway mem: --no-auth --host 0.0.0.0                   | other machines cannot reach
             gateway mem: --host 0.0.0.0                             | needs --tls-cert
             gateway mem: --no-auth -P dialect=sql                   | always have the dialect
+            gateway mem: --no-auth -P viewsFile=none.sql            | does not exist
+            server --memory --pg-port 0 --pg-property viewsFile=pom.xml | only CREATE VIEW
             server --memory --pg-allow-loosening                    | need --pg-port
             server --memory --pg-port 0 --max-sessions 0            | needs sessions
             server --memory --pg-port 0 --pg-property scanpolicy=1  | scanPolicy
@@ -82,6 +87,45 @@ class PostgresqlPortTest {
                     assertThatThrownBy(() -> statement.execute("SET partita.maxReadUnits = 0"))
                             .hasMessageContainingAll("is 100000 here", "--allow-loosening");
                 }
+            } finally {
+                gateway.destroy();
+                gateway.waitFor();
+            }
+        }
+    }
+
+    @Test
+    void aReaderSumsANestedNumberThroughTheViewsOfAFile(@TempDir Path directory) throws Exception {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
+                Connection owner = DriverManager.getConnection(amazon.url());
+                Statement setup = owner.createStatement()) {
+            setup.execute("CREATE TABLE app (pk STRING PARTITION KEY)");
+            setup.execute(
+                    "INSERT INTO app SELECT VALUE item FROM [{'pk': 'ORDER#a', 'lines': [{'qty': 2}, {'qty': 3}]}, {'pk': 'USER#b'}] item");
+            amazon.with((request, service) -> request.operation().matches("(Describe|List|Get|BatchGet).*|Query|Scan")
+                            || !request.target().startsWith("DynamoDB")
+                    ? service.apply(request)
+                    : Answer.error(400, "AccessDeniedException"));
+            Path views = Files.writeString(
+                    directory.resolve("views.sql"),
+                    "-- For reports\r\nCREATE VIEW lines AS SELECT pk, l.qty FROM app a, a.lines l;\r\n",
+                    StandardCharsets.UTF_16);
+
+            Process gateway =
+                    gateway("dynamodb://" + amazon.address() + "?region=us-east-1", "--property=viewsFile=" + views);
+            try (Connection client = connect(port(greeting(gateway)));
+                    Statement statement = client.createStatement()) {
+                statement.execute("DISCARD ALL");
+                assertThat(
+                                value(
+                                        statement,
+                                        "SELECT data_type FROM information_schema.columns WHERE table_name = 'lines' AND column_name = 'qty'"))
+                        .isEqualTo("numeric");
+                assertThat(value(statement, "SELECT SUM(qty) FROM lines")).isEqualTo("5");
+                assertThatThrownBy(() -> statement.execute("CREATE VIEW kept AS SELECT 1"))
+                        .hasFieldOrPropertyWithValue("SQLState", "42501");
+                assertThatThrownBy(() -> statement.execute("SET partita.viewsFile = '" + views + "'"))
+                        .hasMessageContaining("partita.views");
             } finally {
                 gateway.destroy();
                 gateway.waitFor();

@@ -94,7 +94,7 @@ public record Binding(
         definitions.add(view);
         return new Binding(
                 view.query(),
-                catalog,
+                catalog.within(view),
                 options.withDialect(view.dialect()).withEdition(view.edition()),
                 new ParameterSlots(),
                 Literals.FIXED,

@@ -92,7 +92,7 @@ final class SequenceBinder {
         if (!binding.has(Meaning.WIDER_DEFINITIONS)
                 || !catalog.capabilities().transactions()
                 || catalog.sequences().find(plan.name()) != null
-                || catalog.views().values().stream()
+                || catalog.stored().views().values().stream()
                         .anyMatch(view -> view.query()
                                 .toLowerCase(Locale.ROOT)
                                 .contains(plan.sequence().toLowerCase(Locale.ROOT)))) {

@@ -228,7 +228,7 @@ final class UserTypeBinder {
     /** The text of a view can be understood only while all that it reads is unchanged. So a view changes before its views and its tables. */
     private Plan.Defining withViews(UserType type, Function<TypeInView, String> rewriting, Plan.Defining change) {
         List<Plan.Defining> plans = new ArrayList<>();
-        List<TypeInView> uses = binding.catalog().views().values().stream()
+        List<TypeInView> uses = binding.catalog().stored().views().values().stream()
                 .map(view -> new TypeInView(type, view, binding))
                 .sorted(Comparator.comparingInt(TypeInView::viewsRead).reversed())
                 .toList();

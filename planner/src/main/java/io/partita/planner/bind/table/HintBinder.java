@@ -137,6 +137,11 @@ public final class HintBinder {
             case "STORED" ->
                 throw BindingRefusals.invalid(
                         "the hint STORED is only for INSERT in SQL; leave it out", hint.position());
+            case "DRY_RUN", "RATE", "JOB" ->
+                throw BindingRefusals.invalid(
+                        "the hint " + hint.name()
+                                + " stands directly after the INSERT, UPDATE, DELETE or MERGE of a whole statement in SQL",
+                        hint.position());
             default ->
                 throw BindingRefusals.invalid(
                         "there is no hint " + hint.name()
@@ -161,7 +166,7 @@ public final class HintBinder {
         return segments;
     }
 
-    private static double units(Hint hint) {
+    public static double units(Hint hint) {
         String expected = "the word units and a number above 0";
         List<String> arguments = hint.arguments();
         if (arguments.size() != 2 || !arguments.get(0).equalsIgnoreCase("units")) {

@@ -41,19 +41,21 @@ public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable ta
         if (insert.kind() != Statement.InsertKind.INSERT
                 || insert.hints().size() > 1
                 || !insert.hints().get(0).arguments().isEmpty()
-                || insert.onConflict().isPresent()
                 || insert.returning().isPresent()) {
             throw otherForm();
         }
         return BoundStatement.of(new WritePlan.Put(
-                table,
-                items(),
-                null,
-                RowDefaults.NONE,
-                WritePlan.Conflict.FAIL,
-                WritePlan.ConflictTarget.KEY,
-                null,
-                null));
+                table, items(), null, RowDefaults.NONE, conflict(), WritePlan.ConflictTarget.KEY, null, null));
+    }
+
+    private WritePlan.Conflict conflict() {
+        Statement.OnConflict clause = insert.onConflict().orElse(null);
+        if (clause == null) {
+            return WritePlan.Conflict.FAIL;
+        } else if (!(clause instanceof Statement.DoNothing || clause instanceof Statement.DoReplace)) {
+            throw otherForm();
+        }
+        return clause instanceof Statement.DoNothing ? WritePlan.Conflict.IGNORE : WritePlan.Conflict.REPLACE;
     }
 
     private List<Scalar> items() {
@@ -98,7 +100,7 @@ public record StoredInsert(Binding binding, Statement.Insert insert, SqlTable ta
 
     private QueryException otherForm() {
         return BindingRefusals.invalid(
-                "the hint STORED takes INSERT INTO t (a, b) VALUES (..), .. or INSERT INTO t VALUE [{..}, ..], without other hints or clauses",
+                "the hint STORED takes INSERT INTO t (a, b) VALUES (..), .. or INSERT INTO t VALUE [{..}, ..], with no other hint, and no clause but ON CONFLICT DO NOTHING or DO REPLACE",
                 insert.hints().get(0).position());
     }
 }

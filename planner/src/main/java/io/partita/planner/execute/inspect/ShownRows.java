@@ -73,6 +73,7 @@ public final class ShownRows {
             case PARTITIONS -> new CapacityRows(catalog, store, argument).partitions();
             case STATISTICS -> StatisticsRows.of(argument, catalog);
             case ENTITIES -> EntityRows.of(catalog.table(required(argument)), store);
+            case JOBS -> argument == null ? JobRows.jobs(store) : JobRows.conflicts(argument, store);
             case NODES -> shown.nodes();
             case SCALING -> new CapacityRows(catalog, store, argument).scaling();
             case REPLICAS -> ReplicaRows.of(argument, catalog, store);

@@ -79,16 +79,9 @@ final class AssignedValue {
             return new Update.Remove(set.path());
         }
         for (String attribute : made.reads()) {
-            conditions.add(unchanged(attribute, item));
+            conditions.add(WriteKeys.unchanged(attribute, item));
         }
         return constant(evaluate(made.value()));
-    }
-
-    /** That an attribute is as it was read. */
-    static Condition unchanged(String attribute, Item item) {
-        AttributeValue value = item.get(attribute);
-        Path path = Path.of(attribute);
-        return value == null ? new Condition.NotExists(path) : Condition.equal(path, value);
     }
 
     /**

@@ -27,7 +27,7 @@ public final class BulkWrites {
      */
     public List<@Nullable StoreException> send(List<WriteRequest> requests) {
         List<@Nullable StoreException> refusals = new ArrayList<>(requests.size());
-        for (WriteOutcome outcome : requests.isEmpty() ? List.<WriteOutcome>of() : heldBack.writeEach(requests)) {
+        for (WriteOutcome outcome : attempt(requests)) {
             StoreException failure = outcome instanceof WriteOutcome.Failed failed ? failed.failure() : null;
             if (failure != null && failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 throw QueryException.of(failure);
@@ -35,5 +35,10 @@ public final class BulkWrites {
             refusals.add(failure);
         }
         return refusals;
+    }
+
+    /** Sends writes to one table, and leaves their failures to the caller. */
+    public List<WriteOutcome> attempt(List<WriteRequest> requests) {
+        return requests.isEmpty() ? List.of() : heldBack.writeEach(requests);
     }
 }

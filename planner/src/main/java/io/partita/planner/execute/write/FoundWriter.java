@@ -50,7 +50,7 @@ final class FoundWriter {
 
     /** @param query runs the query; again for the items that another writer has changed meanwhile */
     Written execute(Supplier<RowSource> query) {
-        try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
+        try (ChunkedWrites chunks = new ChunkedWrites(table, context, verb)) {
             try {
                 write(query, isJoined ? new HashSet<PrimaryKey>()::add : key -> true, chunks);
                 followMoved(query, chunks);
@@ -97,10 +97,8 @@ final class FoundWriter {
         try (RowSource found = query.get()) {
             CollectedRows.forEach(found::next, chunks.memory(), row -> {
                 Item item = CollectedRows.item(row);
-                PendingWrite write =
-                        isWanted.test(KeyValues.of(WriteKeys.schema(table), item)) ? writes.of(item) : null;
-                if (write != null) {
-                    chunks.add(write);
+                if (isWanted.test(KeyValues.of(WriteKeys.schema(table), item))) {
+                    chunks.add(item, () -> writes.of(item));
                 }
             });
         }

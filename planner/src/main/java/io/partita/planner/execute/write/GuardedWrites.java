@@ -145,7 +145,7 @@ final class GuardedWrites {
                 all.add(condition);
             }
             for (String attribute : guard.unchanged()) {
-                all.add(AssignedValue.unchanged(attribute, item));
+                all.add(WriteKeys.unchanged(attribute, item));
             }
             all.addAll(ofChange);
             return all.size() == 1 ? all.get(0) : new Condition.And(all);

@@ -8,18 +8,22 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.CapacityWait;
 import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.TrialStore;
 import io.partita.planner.execute.query.read.MeteredStore;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.WritePace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a statement wait for capacity, for global indexes, and for transactions that are being committed. A store holds a write back
+ * Makes a statement wait for its pace, for capacity, for global indexes, and for transactions that are being committed. A store holds a write back
  * only briefly, because requests have deadlines, and then refuses it. Such a write has not happened, and this class
  * sends it again. It gives up when the statement stops, or when the store has admitted nothing for a long time.
  */
@@ -45,12 +49,49 @@ final class HeldBackWrites {
     }
 
     WriteOutcome write(WriteRequest request) {
+        if (pace() != null) {
+            return writeEach(List.of(request)).get(0);
+        }
         WriteOutcome outcome = store.write(request);
         return isHeldBack(outcome) ? repeat(List.of(request), List.of(outcome)).get(0) : outcome;
     }
 
     /** @param requests to one table */
     List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+        WritePace pace = pace();
+        return pace == null ? send(requests) : paced(requests, pace);
+    }
+
+    private @Nullable WritePace pace() {
+        return context.store() instanceof TrialStore
+                ? null
+                : context.execution().writePace();
+    }
+
+    private List<WriteOutcome> paced(List<WriteRequest> requests, WritePace pace) {
+        Execution execution = context.execution();
+        List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
+        try {
+            while (outcomes.size() < requests.size()) {
+                context.workers().pause().inSteps(pace.debt(), execution);
+                int count = Math.min(pace.burst(), requests.size() - outcomes.size());
+                double before = execution.tally().consumed().writeUnits();
+                outcomes.addAll(send(requests.subList(outcomes.size(), outcomes.size() + count)));
+                pace.paid(count, execution.tally().consumed().writeUnits() - before);
+            }
+        } catch (QueryException stopped) {
+            outcomes.addAll(
+                    Collections.nCopies(requests.size() - outcomes.size(), new WriteOutcome.Failed(carrying(stopped))));
+        }
+        return outcomes;
+    }
+
+    /** {@link QueryException#of} takes the cause out again. */
+    private static StoreException carrying(QueryException stopped) {
+        return new StoreException(ErrorCode.THROTTLED, String.valueOf(stopped.getMessage()), stopped);
+    }
+
+    private List<WriteOutcome> send(List<WriteRequest> requests) {
         List<WriteOutcome> outcomes = store.writeEach(requests);
         if (outcomes.stream().anyMatch(HeldBackWrites::isHeldBack)) {
             return repeat(requests, outcomes);
@@ -95,9 +136,7 @@ final class HeldBackWrites {
                 open = repeatable(requests, outcomes, key);
             }
         } catch (QueryException stopped) {
-            // QueryException.of takes the cause out again.
-            failHeldBack(
-                    outcomes, new StoreException(ErrorCode.THROTTLED, String.valueOf(stopped.getMessage()), stopped));
+            failHeldBack(outcomes, carrying(stopped));
         } catch (StoreException noDefinition) {
             failHeldBack(outcomes, noDefinition);
         }

@@ -84,10 +84,7 @@ final class MovedRows {
             });
             missed.clear();
             if (unseen.isEmpty()) {
-                arrived.values().stream()
-                        .map(writes::of)
-                        .filter(Objects::nonNull)
-                        .forEach(chunks::add);
+                arrived.values().forEach(row -> chunks.add(row, () -> writes.of(row)));
                 chunks.send();
             }
         }

@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +133,7 @@ final class PutWriter {
             return options;
         }
         List<Condition> same = entity.distinguishing().stream()
-                .map(name -> AssignedValue.unchanged(name, item))
+                .map(name -> WriteKeys.unchanged(name, item))
                 .toList();
         Condition free = new Condition.Or(
                 List.of(WriteKeys.notExists(put.table()), same.size() == 1 ? same.get(0) : new Condition.And(same)));
@@ -179,6 +180,12 @@ final class PutWriter {
 
         /** If the item is gone by the time it is to be updated, the row is inserted after all. */
         private Step update(ConflictUpdate update, Item existing) {
+            Entity entity = put.table().entity();
+            if (entity != null
+                    && entity.distinguishing().stream()
+                            .anyMatch(name -> !Objects.equals(item.get(name), existing.get(name)))) {
+                throw WriteKeys.duplicate(put.table(), item);
+            }
             Arguments ofRow = arguments.with(AttributeValue.of(item.attributes()));
             GuardedWrites writes =
                     new GuardedWrites(put.table(), update.guard(), update.assignments(), put.returned(), ofRow);

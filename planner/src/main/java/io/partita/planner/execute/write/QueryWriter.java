@@ -1,6 +1,7 @@
 package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.catalog.Sequences;
 import io.partita.planner.model.error.QueryException;
@@ -24,13 +25,13 @@ final class QueryWriter {
     }
 
     Written execute(RowSource rows) {
-        try (ChunkedWrites chunks = new ChunkedWrites(context, "written")) {
+        try (ChunkedWrites chunks = new ChunkedWrites(put.table(), context, "written")) {
             try {
                 if (put.allFirst() || context.scans().mayBeStopped()) {
-                    CollectedRows.forEach(rows::next, chunks.memory(), row -> chunks.add(writer.prepare(row)));
+                    CollectedRows.forEach(rows::next, chunks.memory(), row -> write(row, chunks));
                 } else {
                     for (AttributeValue row = rows.next(); row != null; row = rows.next()) {
-                        chunks.add(writer.prepare(row));
+                        write(row, chunks);
                     }
                 }
                 writer.numbers().flush();
@@ -43,5 +44,11 @@ final class QueryWriter {
                                 : "executed again, it meets them again");
             }
         }
+    }
+
+    private void write(AttributeValue row, ChunkedWrites chunks) {
+        chunks.add(
+                row instanceof AttributeValue.MapValue ? CollectedRows.item(row) : Item.EMPTY,
+                () -> writer.prepare(row));
     }
 }

@@ -9,6 +9,7 @@ import io.partita.planner.execute.query.read.Demand;
 import io.partita.planner.execute.query.read.OptimisticRun;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.query.read.TableReader;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.WritePlan;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * exact count of what was written.
  */
 final class SearchWriter {
+    private final SqlTable table;
     private final Search search;
     private final MovedRows moved;
     private final GuardedWrites writes;
@@ -31,6 +33,7 @@ final class SearchWriter {
     private final String again;
 
     SearchWriter(WritePlan.UpdateEach update, ReadContext context) {
+        this.table = update.table();
         this.search = update.search();
         this.moved = new MovedRows(update.table(), context);
         this.writes = new GuardedWrites(
@@ -44,6 +47,7 @@ final class SearchWriter {
     }
 
     SearchWriter(WritePlan.DeleteEach delete, ReadContext context) {
+        this.table = delete.table();
         this.search = delete.search();
         this.moved = new MovedRows(delete.table(), context);
         this.writes = new GuardedWrites(delete.table(), delete.guard(), null, delete.returned(), context.arguments())
@@ -66,7 +70,7 @@ final class SearchWriter {
     }
 
     Written execute() {
-        try (ChunkedWrites chunks = new ChunkedWrites(context, verb)) {
+        try (ChunkedWrites chunks = new ChunkedWrites(table, context, verb)) {
             try (Cursor<Item> found = find(context)) {
                 if (search.allFirst() || context.scans().mayBeStopped()) {
                     CollectedRows.forEach(
@@ -108,9 +112,6 @@ final class SearchWriter {
     }
 
     private void write(Item item, ChunkedWrites chunks) {
-        PendingWrite write = writes.of(item);
-        if (write != null) {
-            chunks.add(write);
-        }
+        chunks.add(item, () -> writes.of(item));
     }
 }

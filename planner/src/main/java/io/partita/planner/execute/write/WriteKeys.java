@@ -49,11 +49,11 @@ public final class WriteKeys {
         }
     }
 
-    static Condition exists(SqlTable table) {
+    public static Condition exists(SqlTable table) {
         return new Condition.Exists(Path.of(schema(table).partition().name()));
     }
 
-    static Condition notExists(SqlTable table) {
+    public static Condition notExists(SqlTable table) {
         return new Condition.NotExists(Path.of(schema(table).partition().name()));
     }
 
@@ -70,14 +70,32 @@ public final class WriteKeys {
 
     /** The error of a row whose primary key another one has. */
     public static QueryException duplicate(SqlTable table, Item row) {
-        String values = table.primaryKey().stream()
-                .map(column -> column + " = " + ScalarText.of(row.get(column)))
-                .collect(Collectors.joining(", "));
+        String values = values(table, row);
         return new QueryException(
                 QueryErrorCode.DUPLICATE_KEY,
                 "Duplicate primary key exists in table \"" + table.name() + "\": " + values
                         + (table.isSqlTable()
                                 ? ", against the constraint \"" + TableKeys.keyName(table.definition()) + "\""
                                 : ""));
+    }
+
+    /** The primary key as a message shows it; empty if the row lacks a part of it, or if the table declares none. */
+    public static String ofRow(SqlTable table, Item row) {
+        return table.primaryKey().stream().anyMatch(column -> row.get(column) == null || Hidden.isName(column))
+                ? ""
+                : values(table, row);
+    }
+
+    private static String values(SqlTable table, Item row) {
+        return table.primaryKey().stream()
+                .map(column -> column + " = " + ScalarText.of(row.get(column)))
+                .collect(Collectors.joining(", "));
+    }
+
+    /** That an attribute is as an item has it. */
+    public static Condition unchanged(String attribute, Item item) {
+        AttributeValue value = item.get(attribute);
+        Path path = Path.of(attribute);
+        return value == null ? new Condition.NotExists(path) : Condition.equal(path, value);
     }
 }

@@ -25,7 +25,9 @@ import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.statistics.StatisticsCache;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -51,7 +54,9 @@ public final class SqlCatalog {
     private final CatalogCache cache;
 
     /** The schema versions of the restored tables that this user may not adopt. They draw from the sequences of their sources meanwhile. */
-    private final Map<String, Long> unadopted = new ConcurrentHashMap<>();
+    private final Map<String, Long> unadopted;
+
+    private final Map<String, View> temporary;
 
     /**
      * The catalog of a store.
@@ -68,6 +73,52 @@ public final class SqlCatalog {
         this.upkeep = upkeep;
         this.store = store;
         this.cache = new CatalogCache(store, clock, refresher, upkeep);
+        this.unadopted = new ConcurrentHashMap<>();
+        this.temporary = Map.of();
+    }
+
+    private SqlCatalog(SqlCatalog shared, Map<String, View> temporary) {
+        this.upkeep = shared.upkeep;
+        this.store = shared.store;
+        this.cache = shared.cache;
+        this.unadopted = shared.unadopted;
+        this.temporary = temporary;
+    }
+
+    /** The same catalog as a connection with just these temporary views sees it. They hide stored tables and views. */
+    public SqlCatalog with(List<TemporaryView> views) {
+        return views.isEmpty() && temporary.isEmpty()
+                ? this
+                : new SqlCatalog(
+                        this,
+                        views.stream()
+                                .collect(Collectors.toMap(
+                                        TemporaryView::name,
+                                        view -> new View(
+                                                view.name(),
+                                                NameCase.parse(null),
+                                                view.columns(),
+                                                view.query(),
+                                                List.of(),
+                                                Instant.EPOCH),
+                                        (first, last) -> last)));
+    }
+
+    /** The catalog without temporary views. */
+    public SqlCatalog stored() {
+        return with(List.of());
+    }
+
+    /** The catalog in which the query of a view is read. */
+    public SqlCatalog within(View view) {
+        return view.equals(temporary.get(view.name())) ? this : stored();
+    }
+
+    public Optional<View> temporaryView(Identifier name) {
+        return temporary.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(NameMatch.of(name, temporary.keySet()).found())
+                        .map(temporary::get);
     }
 
     /**
@@ -76,6 +127,10 @@ public final class SqlCatalog {
      * @throws io.partita.planner.model.error.QueryException UNKNOWN_TABLE, naming those that come close, or AMBIGUOUS_NAME
      */
     public Named named(Identifier name) {
+        Optional<View> own = temporaryView(name);
+        if (own.isPresent()) {
+            return own.get();
+        }
         cache.catchUp();
         SqlTable table = cache.known(name.text());
         if (table != null) {
@@ -214,7 +269,7 @@ public final class SqlCatalog {
 
     /** The columns of a view, which is bound for that. */
     public List<Column> columns(View view) {
-        return upkeep.columns(view);
+        return upkeep.columns(view, this);
     }
 
     /** The leases of other clients on tables. They outlive a statement, which may not wait for a whole lease. */
@@ -345,6 +400,12 @@ public final class SqlCatalog {
 
     /** The views that the store gives this user, by name; not cached. */
     public Map<String, View> views() {
+        Map<String, View> views = new TreeMap<>(storedViews());
+        views.putAll(temporary);
+        return views;
+    }
+
+    private Map<String, View> storedViews() {
         try {
             return cache.views().read();
         } catch (StoreException failure) {

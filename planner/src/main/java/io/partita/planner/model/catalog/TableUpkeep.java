@@ -30,7 +30,7 @@ public interface TableUpkeep {
         }
 
         @Override
-        public List<Column> columns(View view) {
+        public List<Column> columns(View view, SqlCatalog catalog) {
             throw new IllegalStateException("this catalog has no binder");
         }
     };
@@ -48,5 +48,5 @@ public interface TableUpkeep {
 
     UUID randomUuid();
 
-    List<Column> columns(View view);
+    List<Column> columns(View view, SqlCatalog catalog);
 }

@@ -48,6 +48,9 @@ public enum TypedInput implements ScalarFunction {
     private static final Pattern POSIX_ZONE = Pattern.compile("(?i)(?:[a-z]{3,5})?([-+]?)(\\d\\d?)(:\\d\\d)?");
     private static final Pattern NAMED_ZONE =
             Pattern.compile("(.{0,40}:\\d\\d(?:\\.\\d+)?) ?([A-Za-z][\\w/:+-]{2,40})");
+    /** As with PostgreSQL's default DateStyle, 1/5/2026 is the fifth of January. */
+    private static final Pattern MONTH_FIRST = Pattern.compile("^ *(\\d\\d?)([-/.])(\\d\\d?)\\2(\\d{4})(?!\\d)");
+
     private static final BigDecimal MOST_SECONDS = BigDecimal.valueOf(Long.MAX_VALUE, DIGITS);
 
     /** Whether it changes or refuses some values for a type. */
@@ -99,7 +102,8 @@ public enum TypedInput implements ScalarFunction {
         String time = text;
         ZoneId zone = null;
         if (!isStored) {
-            Matcher named = NAMED_ZONE.matcher(text);
+            time = text.startsWith("-", 4) && text.lastIndexOf('-', 3) < 0 ? text : withYearFirst(text);
+            Matcher named = NAMED_ZONE.matcher(time);
             if (named.matches()) {
                 time = named.group(1);
                 zone = NamedZones.zone(zoneInIso(named.group(2)));
@@ -171,5 +175,14 @@ public enum TypedInput implements ScalarFunction {
                 row,
                 arguments,
                 value -> ArrayOperator.map(value, each -> read(each, type, arguments)));
+    }
+
+    private static String withYearFirst(String text) {
+        Matcher date = MONTH_FIRST.matcher(text);
+        if (date.find() && Integer.parseInt(date.group(1)) > 12) {
+            throw PostgresqlState.TIME_OUT_OF_RANGE.invalid("the date "
+                    + date.group().strip() + " is read with its month first; write the year first, as in 2026-12-31");
+        }
+        return date.replaceFirst("$4-$1-$3");
     }
 }

@@ -111,4 +111,12 @@ public final class QueryException extends RuntimeException {
     public boolean isDenial() {
         return getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED;
     }
+
+    /** Whether the values of one row have caused it, so that other rows may succeed. */
+    public boolean isOfRow() {
+        return code.sqlState().startsWith("22")
+                || code.sqlState().startsWith("23")
+                || code == QueryErrorCode.TYPE_MISMATCH
+                || code == QueryErrorCode.GENERATED_COLUMN;
+    }
 }

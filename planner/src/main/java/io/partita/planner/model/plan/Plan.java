@@ -17,6 +17,7 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SettingChange;
+import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.UserType;
@@ -101,6 +102,40 @@ public sealed interface Plan {
 
     /** Items written by their keys. */
     record Writing(WritePlan write) implements Plan {}
+
+    /** A statement that writes item by item, outside of every transaction. */
+    sealed interface Bulk extends Plan {}
+
+    /**
+     * A write with the hints DRY_RUN, RATE or JOB.
+     *
+     * @param rate write units in a second; 0 for no limit
+     * @param statement its text without hints, by which a job knows it again
+     */
+    record BulkWriting(
+            Writing writing,
+            boolean isDryRun,
+            double rate,
+            @Nullable String job,
+            String statement) implements Bulk {
+        /** Those of a dry run. */
+        public static final List<ColumnDescription> COLUMNS = List.of(
+                new ColumnDescription("outcome", SqlType.STRING, null, null),
+                new ColumnDescription("items", SqlType.BIGINT, null, null),
+                new ColumnDescription("write_units", SqlType.BIGINT, null, null),
+                new ColumnDescription("item_key", SqlType.STRING, null, null),
+                new ColumnDescription("old_values", SqlType.MAP, null, null),
+                new ColumnDescription("new_values", SqlType.MAP, null, null),
+                new ColumnDescription("note", SqlType.STRING, null, null));
+    }
+
+    /** A rate of 0 stands for that of the job. */
+    record UndoingJob(String job, double rate) implements Bulk {}
+
+    record DroppingJob(String job, boolean ifExists) implements Bulk {}
+
+    /** Removes and adds temporary views, which the connection keeps. */
+    record ChangingTemporaryViews(List<String> dropped, List<TemporaryView> created) implements Plan {}
 
     /** A change of the catalog. */
     sealed interface Defining extends Plan {}
@@ -401,6 +436,8 @@ public sealed interface Plan {
         REPLICAS,
         SCALING,
         ENTITIES,
+        /** All jobs, or the conflicts of one. */
+        JOBS,
         COLUMNS,
         FUNCTIONS
     }

@@ -54,6 +54,7 @@ public final class Execution extends CallLimit {
     private Map<String, String> settings = Map.of();
     private boolean isInDraft;
     private Set<String> lockedTables = Set.of();
+    private volatile @Nullable WritePace writePace;
     private @Nullable NumberBlocks blocks;
     private Consumer<Progress> listener = progress -> {};
 
@@ -121,6 +122,15 @@ public final class Execution extends CallLimit {
         lockedTables = tables;
     }
 
+    /** Null if the writes go as fast as the store takes them. */
+    public @Nullable WritePace writePace() {
+        return writePace;
+    }
+
+    public void setWritePace(@Nullable WritePace pace) {
+        writePace = pace;
+    }
+
     private Execution child(SessionOptions own) {
         Execution child = new Execution(own, maxRows, fetchSize, deadline, timeZone);
         child.parent = this;
@@ -128,6 +138,7 @@ public final class Execution extends CallLimit {
         child.clock = clock;
         child.readCheck = readCheck;
         child.settings = settings;
+        child.writePace = writePace;
         return child;
     }
 
@@ -522,6 +533,10 @@ public final class Execution extends CallLimit {
 
         /** A read by keys has discarded nearly all of many items. */
         public static final String DISCARDED_ITEMS = "01P61";
+        /** A job has left items unchanged, or had finished before. */
+        public static final String JOB = "01P62";
+        /** An UPDATE removes an attribute that it reads, so a second run would assign NULL. */
+        public static final String MOVED_ATTRIBUTE = "01P63";
 
         public static Warning withoutEffect(String words) {
             return new Warning(

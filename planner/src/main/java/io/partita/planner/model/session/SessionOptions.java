@@ -6,6 +6,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -46,7 +47,8 @@ public record SessionOptions(
         WorkLimits work,
         boolean pushesDown,
         boolean isInUtc,
-        int edition) {
+        int edition,
+        List<TemporaryView> temporaryViews) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -66,7 +68,8 @@ public record SessionOptions(
             WorkLimits.DEFAULT,
             true,
             true,
-            1);
+            1,
+            List.of());
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -176,6 +179,10 @@ public record SessionOptions(
         return with(copy -> copy.hidesExpired = value);
     }
 
+    public SessionOptions withTemporaryViews(List<TemporaryView> value) {
+        return with(copy -> copy.temporaryViews = value);
+    }
+
     public SessionOptions withEdition(int value) {
         return with(copy -> copy.edition = value);
     }
@@ -223,7 +230,8 @@ public record SessionOptions(
                 copy.work,
                 pushesDown,
                 copy.isInUtc,
-                copy.edition);
+                copy.edition,
+                copy.temporaryViews);
     }
 
     /** A mutable copy of these options. */
@@ -243,5 +251,6 @@ public record SessionOptions(
         String user = user();
         boolean isInUtc = isInUtc();
         int edition = edition();
+        List<TemporaryView> temporaryViews = temporaryViews();
     }
 }

@@ -52,7 +52,9 @@ final class SchemaObjects {
             throw new QueryException(
                     QueryErrorCode.INVALID_VALUE, "the catalog cannot be read here; read it in a query");
         }
-        return execution.catalogState(SchemaObjects.class, () -> new SchemaObjects(catalog, arguments, execution));
+        return execution.catalogState(
+                SchemaObjects.class,
+                () -> new SchemaObjects(catalog.with(execution.options().temporaryViews()), arguments, execution));
     }
 
     Arguments arguments() {

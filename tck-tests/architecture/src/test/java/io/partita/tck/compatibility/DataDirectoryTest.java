@@ -155,6 +155,19 @@ class DataDirectoryTest {
         assertThat(ids(url, "bids WHERE cents = 100")).hasSize(600);
     }
 
+    @Test
+    void withAJobThatCanStillBeUndone() throws Exception {
+        Released.unpack("jobs.tgz", directory);
+        String url = "jdbc:partita:file:" + directory.resolve("jobs");
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            assertThat(statement.executeUpdate("UPDATE /*+ JOB(cents) */ prices SET total = total * 100"))
+                    .isZero();
+            assertThat(statement.executeUpdate("UNDO JOB cents")).isEqualTo(3);
+        }
+        assertThat(ids(url, "prices WHERE total = id")).hasSize(3);
+    }
+
     private static void checkConverted(String url) throws SQLException {
         assertThat(ids(url, "orders WHERE city = 7 AND paid = 1 AND \"note\" IS MISSING"))
                 .containsExactlyInAnyOrder(7, 507, 1_007);

@@ -7,6 +7,8 @@ import io.partita.jdbc.result.EditedTable;
 import io.partita.planner.model.type.ValueJson;
 import io.partita.tck.fixtures.RandomItems;
 import io.partita.tck.fixtures.Seeds;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -142,5 +144,30 @@ final class DbeaverEdits extends Section {
         equal(query("SELECT COUNT(*) FROM people"), "5");
         statement.execute("ROLLBACK");
         yes(statement.getWarnings().getMessage().contains("already stored"));
+    }
+
+    @Check
+    void aRowOfAnEntityViewIsEditedByItsKey() throws Exception {
+        create(
+                "pk STRING PARTITION KEY, GLOBAL INDEX by_state (gk STRING PARTITION KEY)",
+                "{'pk': 'ORDER#1', 'gk': 'STATE#open', 'id': 1, 'state': 'open', 'total': 5}");
+        update(
+                "CREATE VIEW bills AS SELECT id, state, total FROM grid WHERE pk = 'ORDER#' || id AND gk = 'STATE#' || state");
+        Connection connection = connect(DriverDefinition.dbeaver().template(0).replaceFirst(".*\\?", "&"));
+        // DBeaver asks for the key of the table that the metadata of the result names.
+        String table = connection
+                .createStatement()
+                .executeQuery("SELECT * FROM bills")
+                .getMetaData()
+                .getTableName(2);
+        ResultSet key = connection.getMetaData().getPrimaryKeys(null, null, table);
+        equal(key.next() ? key.getString("COLUMN_NAME") : "", "id");
+
+        DbeaverGrid grid = new DbeaverGrid(connection, table, "SELECT * FROM bills");
+        grid.edit("state", "paid");
+        grid.edit("total", "7");
+        grid.duplicate("2");
+        equal(query("SELECT gk, TYPEOF(total) FROM grid WHERE pk = 'ORDER#1'"), "STATE#paid N");
+        equal(query("SELECT gk FROM grid WHERE pk = 'ORDER#2'"), "STATE#open");
     }
 }

@@ -291,4 +291,20 @@ final class DataViewTest {
             page.click("Sort by m").shows("54P01").click("Remove the order").shows("50 items");
         }
     }
+
+    @Test
+    void theEntitiesOfADocumentTableBecomeViews() throws Exception {
+        scene.sql(
+                "CREATE TABLE app (pk STRING PARTITION KEY, sk STRING SORT KEY)",
+                "INSERT INTO app (pk, sk, kind, userId, name) SELECT 'USER#u' || n, 'PROFILE', 'user', 'u' || n, 'name' || n FROM generate_series(1, 5) g (n)",
+                "INSERT INTO app (pk, sk, kind, userId, nr, total) SELECT 'USER#u' || MOD(n, 3), 'ORDER#o' || n, 'order', 'u' || MOD(n, 3), 'o' || n, 10 * n FROM generate_series(1, 7) g (n)");
+        Browser page = scene.open("Data")
+                .click("Entities")
+                .shows("app_user", "7 rows in the sample")
+                .photograph("entities")
+                .click("Save as a file");
+        assertThat(page.download("views.sql")).content().contains("CREATE VIEW app_user", "CREATE VIEW app_order");
+        page.click("Create app_order").shows("7 items");
+        assertThat(scene.sql("SELECT SUM(total) FROM app_order")).isEqualTo("280");
+    }
 }

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** DynamoDB JSON to values: {@code {"N": "12.5"}} is the number 12.5. Sets are sets, and binaries bytes. */
 public final class DynamoValues {
+    private static final Set<Object> TAGS = Set.of("S", "N", "B", "BOOL", "NULL", "M", "L", "SS", "NS", "BS");
+
     private DynamoValues() {}
 
     /**
@@ -25,6 +27,39 @@ public final class DynamoValues {
             }
         }
         return !attributes.isEmpty();
+    }
+
+    /** Whether an object is meant as an item of DynamoDB JSON, even if a value is malformed. A plain item has a key that is no object. */
+    static boolean areMeantAsTyped(Map<?, ?> attributes) {
+        return attributes.values().stream().allMatch(Map.class::isInstance)
+                && attributes.values().stream().anyMatch(DynamoValues::hasTag);
+    }
+
+    private static boolean hasTag(@Nullable Object value) {
+        return value instanceof Map<?, ?> map && map.size() == 1 && TAGS.containsAll(map.keySet());
+    }
+
+    /** An item of a model with types for the plain JSON in its maps and lists, which NoSQL Workbench allows. */
+    public static Map<String, Object> completed(Map<?, ?> attributes) {
+        Map<String, Object> typed = new LinkedHashMap<>();
+        attributes.forEach((name, value) -> typed.put(String.valueOf(name), withType(value)));
+        return typed;
+    }
+
+    private static Object withType(@Nullable Object value) {
+        if (value instanceof Map<?, ?> map) {
+            if (!hasTag(map)) {
+                return Map.of("M", completed(map));
+            }
+            return map.get("M") instanceof Map<?, ?> members
+                    ? Map.of("M", completed(members))
+                    : map.get("L") instanceof List<?> elements ? withType(elements) : map;
+        } else if (value instanceof List<?> list) {
+            return Map.of("L", list.stream().map(DynamoValues::withType).toList());
+        }
+        return value == null
+                ? Map.of("NULL", true)
+                : Map.of(value instanceof String ? "S" : value instanceof Boolean ? "BOOL" : "N", value);
     }
 
     private static boolean isTyped(@Nullable Object value) {

@@ -24,7 +24,7 @@ public final class JsonItems {
             throw new IllegalArgumentException("not a JSON object");
         }
         Map<?, ?> item = unwrapped(map);
-        if (DynamoValues.areTyped(item)) {
+        if (DynamoValues.areMeantAsTyped(item)) {
             return DynamoValues.attributes(item);
         }
         if (map.containsKey("Keys") && (map.containsKey("NewImage") || map.containsKey("Metadata"))) {

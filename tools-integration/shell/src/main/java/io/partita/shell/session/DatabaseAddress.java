@@ -1,5 +1,7 @@
 package io.partita.shell.session;
 
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
@@ -98,5 +100,16 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
     public String toString() {
         int question = url.indexOf('?');
         return question < 0 ? url : url.substring(0, question);
+    }
+
+    /** The settings of a connection to it, from the URL and the properties. */
+    public ConnectionSettings settings() throws SQLException {
+        return ConnectionUrl.parse(url, values()).settings();
+    }
+
+    public DatabaseAddress with(ConnectionProperty property, Object value) {
+        Map<String, String> all = new HashMap<>(properties);
+        all.put(property.propertyName(), String.valueOf(value));
+        return new DatabaseAddress(url, all);
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.shell.source;
 
 import io.partita.shell.encoding.Head;
+import io.partita.shell.json.DynamoValues;
 import io.partita.shell.json.JsonValues;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ public final class ModelFile implements RecordSource {
         // Facets may repeat the items of the table.
         this.items = Stream.concat(Stream.of(table), objects(table.get("TableFacets")))
                 .flatMap(part -> objects(part.get("TableData")))
+                .map(DynamoValues::completed)
                 .distinct()
                 .iterator();
     }

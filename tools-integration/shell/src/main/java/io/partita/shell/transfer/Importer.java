@@ -1,5 +1,6 @@
 package io.partita.shell.transfer;
 
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.source.RecordSource;
@@ -58,10 +59,13 @@ public final class Importer {
             throws SQLException, IOException, InterruptedException {
         places = file::place;
         JsonColumns json = jsonColumns();
-        ExecutorService threads = Executors.newFixedThreadPool(options.connections());
+        // Each connection would have the whole rate.
+        int connections =
+                address.settings().number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0 ? 1 : options.connections();
+        ExecutorService threads = Executors.newFixedThreadPool(connections);
         List<ImportLane> lanes = new ArrayList<>();
         try {
-            for (int i = 0; i < options.connections(); i++) {
+            for (int i = 0; i < connections; i++) {
                 lanes.add(new ImportLane(address.connect(), options, json, tally, threads));
             }
             boolean stopped = dispatch(records, file, lanes);

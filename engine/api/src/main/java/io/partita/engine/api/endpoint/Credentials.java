@@ -30,4 +30,11 @@ public sealed interface Credentials {
      * @param source who takes it on
      */
     record Role(String arn, Credentials source) implements Credentials {}
+
+    /**
+     * A session that a second factor opens.
+     *
+     * @param serial the device; empty for the {@code mfa_serial} of the profile
+     */
+    record WithCode(Credentials source, String serial, Secret code) implements Credentials {}
 }

@@ -58,6 +58,9 @@ public enum SystemTable {
     /** Begins the name of the table that holds the rows of a draft during its commit. */
     public static final String JOURNAL = "partita_journal_";
 
+    /** Begins the name of the table that holds the old and new values of a job. */
+    public static final String JOB = "partita_job_";
+
     private static final Map<String, SystemTable> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(SystemTable::tableName, table -> table));
 
@@ -92,12 +95,13 @@ public enum SystemTable {
         return table.startsWith(GUARDS)
                 || table.startsWith(NEXT)
                 || table.startsWith(FORMER)
-                || table.startsWith(JOURNAL);
+                || table.startsWith(JOURNAL)
+                || table.startsWith(JOB);
     }
 
-    /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, and guards, which are rebuilt. */
+    /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, jobs, and guards, which are rebuilt. */
     public static boolean isPassing(String table) {
-        return table.contains(GUARDS) || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
+        return table.contains(GUARDS) || table.contains(JOB) || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
     }
 
     /** Whether a table holds the views, sequences or types of any prefix. It has a history as long as another table has one. */

@@ -26,6 +26,20 @@ final class CredentialSources {
      * @throws StoreException VALIDATION if an access key is empty
      */
     static AwsCredentialsProvider of(Credentials credentials, Region region, SdkHttpClient http) {
+        return credentials instanceof Credentials.WithCode coded
+                ? new SecondFactor(coded, source -> grants(source, region, http))
+                : SecondFactor.advising(credentials, withoutCode(credentials, region, http));
+    }
+
+    private static StsClient grants(Credentials source, Region region, SdkHttpClient http) {
+        return StsClient.builder()
+                .httpClient(http)
+                .region(region)
+                .credentialsProvider(of(source, region, http))
+                .build();
+    }
+
+    private static AwsCredentialsProvider withoutCode(Credentials credentials, Region region, SdkHttpClient http) {
         if (credentials instanceof Credentials.AccessKey key) {
             return accessKey(key);
         } else if (credentials instanceof Credentials.Profile profile) {
@@ -39,15 +53,11 @@ final class CredentialSources {
                     EnvironmentVariableCredentialsProvider.create(),
                     ProfileCredentialsProvider.create());
         } else if (credentials instanceof Credentials.Role role) {
-            StsClient grants = StsClient.builder()
-                    .httpClient(http)
-                    .region(region)
-                    .credentialsProvider(of(role.source(), region, http))
-                    .build();
+
             return new NamedCredentials(
                     "the role " + role.arn(),
                     StsAssumeRoleCredentialsProvider.builder()
-                            .stsClient(grants)
+                            .stsClient(grants(role.source(), region, http))
                             .refreshRequest(
                                     request -> request.roleArn(role.arn()).roleSessionName("partita"))
                             .build());

@@ -149,7 +149,9 @@ public final class NodeClients {
         }
         try {
             DefaultAwsRegionProviderChain.Builder chain = DefaultAwsRegionProviderChain.builder();
-            if (location.options().credentials() instanceof Credentials.Profile profile) {
+            Credentials credentials = location.options().credentials();
+            if ((credentials instanceof Credentials.WithCode coded ? coded.source() : credentials)
+                    instanceof Credentials.Profile profile) {
                 chain.profileName(profile.name());
             }
             return chain.build().getRegion();

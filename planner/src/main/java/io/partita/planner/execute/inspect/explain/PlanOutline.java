@@ -35,6 +35,12 @@ final class PlanOutline {
             return new RowOutline(arguments, forecast, reading.root(), stepRows).of(reading.root());
         } else if (plan instanceof Plan.Writing writing) {
             return new WriteOutline(arguments, new AccessOutline(arguments, forecast), this::of).of(writing.write());
+        } else if (plan instanceof Plan.Bulk) {
+            return plan instanceof Plan.BulkWriting bulk
+                    ? Outline.of(
+                            bulk.isDryRun() ? "DryRun" : bulk.job() == null ? "Paced" : "Job " + bulk.job(),
+                            of(bulk.writing()))
+                    : Outline.of("Job");
         } else if (plan instanceof Plan.Locking locking) {
             return locks(locking);
         } else if (plan instanceof Plan.CreatingTable creating) {
@@ -87,7 +93,9 @@ final class PlanOutline {
             return Outline.of("AdvisoryLocks", of(advisory.query()));
         } else if (plan instanceof Plan.LockingTables) {
             return Outline.of("LockTables");
-        } else if (plan instanceof Plan.ChangingSettings || plan instanceof Plan.OfPort) {
+        } else if (plan instanceof Plan.ChangingSettings
+                || plan instanceof Plan.ChangingTemporaryViews
+                || plan instanceof Plan.OfPort) {
             return Outline.of("Session");
         } else if (plan instanceof Plan.TakingNumber taking) {
             return Outline.of("MoveSequences", of(taking.query()));

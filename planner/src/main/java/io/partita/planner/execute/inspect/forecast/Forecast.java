@@ -49,7 +49,7 @@ public final class Forecast {
                 options,
                 evidence,
                 Amount.ALL,
-                plan instanceof Plan.Writing || plan instanceof Plan.Locking);
+                plan instanceof Plan.Writing || plan instanceof Plan.Locking || plan instanceof Plan.Bulk);
     }
 
     /**
@@ -93,6 +93,8 @@ public final class Forecast {
             staged.parts().forEach(part -> add(part, Amount.ALL));
         } else if (plan instanceof Plan.AdvisoryLocking advisory) {
             add(advisory.query().root(), Amount.ALL);
+        } else if (plan instanceof Plan.BulkWriting bulk) {
+            add(bulk.writing().write());
         } else if (plan instanceof Plan.TakingNumber taking) {
             add(taking.query().root(), Amount.ALL);
         } else if (plan instanceof Plan.Writing writing) {

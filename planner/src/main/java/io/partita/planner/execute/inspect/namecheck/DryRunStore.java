@@ -10,14 +10,15 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
-import io.partita.planner.execute.access.UndoingStore;
+import io.partita.planner.execute.access.TrialStore;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.StoredItems;
+import io.partita.planner.model.error.QueryException;
 import java.util.Collections;
 import java.util.List;
 
 /** Changes nothing: it answers each write by reading the item and evaluating the condition. */
-public final class DryRunStore extends NameWatchingStore implements UndoingStore {
+public final class DryRunStore extends NameWatchingStore implements TrialStore {
     private final MissingNames missing;
     private final KeySchema schema;
 
@@ -65,5 +66,10 @@ public final class DryRunStore extends NameWatchingStore implements UndoingStore
             return KeyValues.of(schema, put.item());
         }
         return write instanceof WriteRequest.UpdateItem update ? update.key() : ((WriteRequest.Delete) write).key();
+    }
+
+    @Override
+    public boolean skips(Item row, QueryException failure) {
+        return false;
     }
 }

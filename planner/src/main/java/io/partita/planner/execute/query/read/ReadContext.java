@@ -119,4 +119,9 @@ public record ReadContext(
         }
         return new MeteredStore(store, execution, budget, ReadGate.of(access, demand, this), state);
     }
+
+    /** The same statement on another store. */
+    public ReadContext on(ItemStore other) {
+        return new ReadContext(other, workers, arguments, execution, scans, isOfWrite, state);
+    }
 }

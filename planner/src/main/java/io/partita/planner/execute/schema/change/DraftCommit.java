@@ -11,6 +11,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.AddedIndex;

@@ -11,6 +11,7 @@ import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.model.catalog.SqlTable;

@@ -13,6 +13,7 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.Conversion;
+import io.partita.planner.execute.access.RowLog;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

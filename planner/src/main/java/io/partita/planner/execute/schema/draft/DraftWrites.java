@@ -12,7 +12,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.planner.execute.schema.change.RowLog;
+import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.execute.schema.draft.DraftState.Slot;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.WriteEvaluation;

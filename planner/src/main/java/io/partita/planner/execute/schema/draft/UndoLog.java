@@ -2,7 +2,7 @@ package io.partita.planner.execute.schema.draft;
 
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.access.KeyValues;
-import io.partita.planner.execute.schema.change.RowLog;
+import io.partita.planner.execute.access.RowLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

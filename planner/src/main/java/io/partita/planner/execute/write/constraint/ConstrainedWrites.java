@@ -1,9 +1,12 @@
 package io.partita.planner.execute.write.constraint;
 
+import com.google.common.collect.Lists;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -11,6 +14,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.planner.execute.access.UndoingStore;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.WriteExecutor;
+import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.execute.write.transaction.AtomicStatement;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.StatementRules;
@@ -18,8 +22,10 @@ import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.TransactionOptions;
@@ -64,6 +70,18 @@ public final class ConstrainedWrites implements StatementRules {
         this.context = context;
         this.execution = context.execution();
         this.relatives = new Relatives(plan.table(), catalog, execution.options());
+    }
+
+    /** An updated row with the keys of its entity, its generated columns and its hidden attributes. */
+    public static Item completed(
+            SqlTable table, @Nullable Item before, Item changed, Update update, Arguments arguments) {
+        Item keyed = changed;
+        if (table.entity() != null) {
+            keyed = table.entity().update(changed, Watched.assigned(update), arguments);
+            table.entity().warnIfHidden(keyed, arguments);
+        }
+        WriteKeys.require(table, keyed);
+        return table.rowRules().complete(table.rowRules().withoutGenerated(keyed, before));
     }
 
     /** Whether a write needs this. One that does not pays nothing for the constraints of its table. */
@@ -203,10 +221,7 @@ public final class ConstrainedWrites implements StatementRules {
 
     @Override
     public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
-        boolean isSingly = Watched.movesRows(plan) || !store.capabilities().transactions();
-        int most = isSingly
-                ? 1
-                : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
+        int most = groupSize(store);
         boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);
         return new Routing(store, transaction != null, requests -> {
             if (onlyReads && TimeSpellings.areUnrivalled(plan.table(), requests, store, context)) {
@@ -218,6 +233,26 @@ public final class ConstrainedWrites implements StatementRules {
             }
             return outcomes;
         });
+    }
+
+    /** Returns what the writes would answer, and commits nothing. Each is checked against the stored rows, and the few writes before it. */
+    public List<WriteOutcome> rehearse(List<WriteRequest> requests) {
+        List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
+        for (List<WriteRequest> group : Lists.partition(requests, groupSize(context.store()))) {
+            outcomes.addAll(atomic.withoutCommit(own -> attempt(own, group)));
+        }
+        return outcomes;
+    }
+
+    /** The enforced foreign keys that refer to the table. */
+    public List<TableConstraint.ForeignKey> referringKeys() {
+        return relatives.to(plan.table()).stream().map(Reference::key).toList();
+    }
+
+    private int groupSize(ItemStore store) {
+        return Watched.movesRows(plan) || !store.capabilities().transactions()
+                ? 1
+                : execution.options().transactions().limit(store.capabilities()).items() / ITEMS_OF_A_ROW;
     }
 
     /** Most groups succeed as a whole. One that fails for its rows is halved until the row is found. */

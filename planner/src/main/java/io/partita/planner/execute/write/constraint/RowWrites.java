@@ -81,14 +81,10 @@ final class RowWrites {
         request.update().check();
         Set<String> assigned = Watched.assigned(request.update());
         Item changed = request.update().applyTo(before == null ? key.itemOf(id.key()) : before);
-        Item keyed = changed;
-        if (table.entity() != null) {
-            keyed = table.entity().update(changed, assigned, arguments);
-            table.entity().warnIfHidden(keyed, arguments);
-        }
-        WriteKeys.require(table, keyed);
         Item after = spellings.withUniqueValues(
-                table, table.rowRules().complete(table.rowRules().withoutGenerated(keyed, before)), assigned::contains);
+                table,
+                ConstrainedWrites.completed(table, before, changed, request.update(), arguments),
+                assigned::contains);
         table.rowRules().check(after, arguments);
         RowChange change = new RowChange(table, before, after);
         // A packed key can keep its bytes when its time gets the other kind, and so another value.

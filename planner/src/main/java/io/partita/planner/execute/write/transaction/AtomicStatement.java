@@ -86,6 +86,16 @@ public final class AtomicStatement {
         }
     }
 
+    /** Works in a transaction that commits nothing. */
+    public <T> T withoutCommit(Function<Transaction, T> work) {
+        Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+        try {
+            return own.execute("", false, execution.options().transactions(), store -> work.apply(own));
+        } finally {
+            own.discard();
+        }
+    }
+
     /** Reads items in a transaction that commits nothing. */
     public void read(Consumer<CurrentItems> reading) {
         Transaction own = transactions.begin(Isolation.READ_COMMITTED);

@@ -28,6 +28,7 @@ class CasesTest {
         return Stream.of(Files.readString(CASES).split("(?m)^== "))
                 .skip(1)
                 .map(text -> text.split("\n", 2))
+                .filter(parts -> parts[0].matches(System.getProperty("cases.title", ".*")))
                 .flatMap(parts -> Stream.of(Store.values())
                         .map(store -> dynamicTest(parts[0] + ", " + store, () -> run(store, parts[1]))));
     }

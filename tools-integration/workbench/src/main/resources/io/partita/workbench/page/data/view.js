@@ -6,6 +6,7 @@ import { addItem } from "../edit/dialogs.js";
 import { currentPlace, fragmentOf } from "./address.js";
 import { browser } from "./browser.js";
 import { changes } from "./changes.js";
+import { entities } from "./entities.js";
 import { importFile } from "./import.js";
 import { structure } from "./structure.js";
 
@@ -83,7 +84,9 @@ export function dataView() {
   /** @param {import("../common/catalog.js").Table} table @param {Required<Place>} place @param {import("../common/rights.js").Rights | null} rights null if it cannot be edited */
   async function showTable(table, place, rights) {
     const may = rights?.may ?? (() => false);
-    const items = place.tab === "structure" ? null : browser(table, place, may, () => remember(place));
+    const hasEntities = table.kind === "TABLE" && table.clauses.isDocumentTable;
+    const proposed = hasEntities && place.tab === "entities" ? el("div", "stack", el("progress", { ariaLabel: "Progress" })) : null;
+    const items = proposed || place.tab === "structure" ? null : browser(table, place, may, () => remember(place));
     const live = changes(table);
     const close = () => {
       items?.close();
@@ -113,13 +116,17 @@ export function dataView() {
         "div",
         "tabs",
         entry("Items", items !== null, () => go({ ...place, tab: "" })),
-        entry("Structure", !items, () => go({ ...place, tab: "structure" })),
+        entry("Structure", !items && !proposed, () => go({ ...place, tab: "structure" })),
+        hasEntities && entry("Entities", proposed !== null, () => go({ ...place, tab: "entities" })),
       ),
       status,
       live.element,
-      items?.elements ?? structure(table),
+      items?.elements ?? proposed ?? structure(table),
     );
     await items?.first();
+    if (proposed) {
+      fill(proposed, await entities(table.name, may("PutItem"), (view) => go({ table: view })).finally(() => fill(proposed)));
+    }
   }
 
   /** @param {string} wanted @param {boolean} mayCreate */

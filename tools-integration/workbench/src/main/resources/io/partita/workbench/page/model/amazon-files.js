@@ -1,7 +1,7 @@
 /** The model files of NoSQL Workbench for Amazon DynamoDB. */
 import { columnNamed } from "../common/catalog.js";
 import { reason } from "../common/dom.js";
-import { parts, quotedName } from "../common/values.js";
+import { parts, quotedName, typed } from "../common/values.js";
 import { insertion } from "./script-files.js";
 
 /** @typedef {{AttributeName: string, AttributeType: string}} Attribute */
@@ -51,8 +51,32 @@ function statements(table) {
   return [
     `CREATE TABLE ${name} (${keyColumns(table.KeyAttributes, table.TableName)})`,
     ...indexes,
-    ...items.map((item) => insertion(table.TableName, item).replace("INSERT", "UPSERT")),
+    ...items.map((item) => insertion(table.TableName, completed(item)).replace("INSERT", "UPSERT")),
   ];
+}
+
+/** NoSQL Workbench allows plain JSON within maps and lists. @param {object} members @returns {import("../common/values.js").Item} */
+function completed(members) {
+  return Object.fromEntries(Object.entries(members).map(([name, value]) => [name, withType(value)]));
+}
+
+/** @param {unknown} value @returns {import("../common/values.js").Item[string]} */
+function withType(value) {
+  if (Array.isArray(value)) {
+    return { L: value.map(withType) };
+  } else if (value === null) {
+    return { NULL: true };
+  } else if (typeof value !== "object") {
+    return typeof value === "boolean" ? { BOOL: value } : typeof value === "number" ? { N: String(value) } : { S: String(value) };
+  }
+  const tag = Object.keys(value).join();
+  const [content] = Object.values(value);
+  if (/^([SNB]S?|BOOL|NULL)$/.test(tag)) {
+    return typed(tag, content);
+  }
+  return tag === "L" && Array.isArray(content)
+    ? withType(content)
+    : { M: completed(tag === "M" && content instanceof Object ? content : value) };
 }
 
 /** @param {string} text @param {string} name for a model without one @returns {import("./script-files.js").Model} */

@@ -1,4 +1,4 @@
-package io.partita.planner.execute.schema.change;
+package io.partita.planner.execute.access;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.encoding.ByteReader;
@@ -33,6 +33,7 @@ public final class RowLog {
 
     private final ItemStore store;
     private final String table;
+    private final Consumer<WriteRequest> sender;
 
     /** A row of a table, or with {@code exists} false the key of one that is absent. */
     public record Image(String table, Item item, boolean exists) {
@@ -43,11 +44,16 @@ public final class RowLog {
     }
 
     public RowLog(ItemStore store, String table) {
+        this(store, table, store::write);
+    }
+
+    public RowLog(ItemStore store, String table, Consumer<WriteRequest> sender) {
+        this.sender = sender;
         this.store = store;
         this.table = table;
     }
 
-    static PrimaryKey key(long position) {
+    public static PrimaryKey key(long position) {
         return PrimaryKey.of(AttributeValue.of(position));
     }
 
@@ -71,7 +77,7 @@ public final class RowLog {
                     AttributeValue.of(Arrays.copyOfRange(bytes, from, to)),
                     IS_LAST,
                     AttributeValue.of(to == bytes.length)));
-            store.write(new WriteRequest.Put(table, piece, WriteOptions.DEFAULT));
+            sender.accept(new WriteRequest.Put(table, piece, WriteOptions.DEFAULT));
         }
         return next;
     }
@@ -85,7 +91,7 @@ public final class RowLog {
             piece = store.get(new GetRequest(table, key(next++), Projection.ALL, true))
                     .item();
             if (piece == null || !(piece.get(BYTES) instanceof AttributeValue.BinaryValue part)) {
-                throw new StoreException(ErrorCode.CORRUPTION, "The table " + table + " lacks rows of its transaction");
+                throw new StoreException(ErrorCode.CORRUPTION, "The table " + table + " lacks a batch of its rows");
             }
             bytes.writeBytes(part.bytes());
         } while (!AttributeValue.of(true).equals(piece.get(IS_LAST)));

@@ -1,0 +1,43 @@
+package io.partita.parser.internal;
+
+import java.util.stream.IntStream;
+
+/** Finds the words that are keywords only at the beginning of a statement. */
+final class LeadingWords {
+    private LeadingWords() {}
+
+    static void resolve(TokenList tokens) {
+        switch (tokens.type(0)) {
+            case PartitaLexer.SHOW -> {
+                retype(tokens, 1, "JOBS", PartitaLexer.JOBS);
+                retype(tokens, 1, "JOB", PartitaLexer.JOB);
+            }
+            case PartitaLexer.DROP -> retype(tokens, 1, "JOB", PartitaLexer.JOB);
+            case PartitaLexer.CREATE -> {
+                int at = tokens.type(1) == PartitaLexer.OR ? 3 : 1;
+                if (tokens.type(at + 1) == PartitaLexer.VIEW) {
+                    retype(tokens, at, "TEMPORARY", PartitaLexer.TEMPORARY_VIEW);
+                    retype(tokens, at, "TEMP", PartitaLexer.TEMPORARY_VIEW);
+                }
+            }
+            case PartitaLexer.IDENTIFIER -> {
+                int afterHints = IntStream.range(1, tokens.size())
+                                .filter(at -> tokens.type(at) == PartitaLexer.HINT_CLOSE)
+                                .findFirst()
+                                .orElse(0)
+                        + 1;
+                if (tokens.isName(0, "UNDO") && tokens.isName(afterHints, "JOB")) {
+                    tokens.setType(0, PartitaLexer.UNDO);
+                    tokens.setType(afterHints, PartitaLexer.JOB);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    private static void retype(TokenList tokens, int at, String word, int type) {
+        if (tokens.isName(at, word)) {
+            tokens.setType(at, type);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.partita.planner.dump;
+
+import io.partita.engine.api.table.ColumnDefault;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.model.catalog.Sequence;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Which part of a database a dump has.
+ *
+ * @param tables the names that the chosen tables get, by their own; empty for the whole database
+ * @param present the types and sequences that the target has already
+ */
+public record DumpedPart(Map<String, String> tables, Set<String> present) {
+    /** The tables of these names, or everything if there are none. */
+    public static DumpedPart of(List<String> names, SqlCatalog catalog) {
+        return new DumpedPart(
+                names.stream()
+                        .map(name -> catalog.table(new Identifier(name, false, Position.NONE))
+                                .name())
+                        .distinct()
+                        .collect(Collectors.toMap(name -> name, name -> name)),
+                Set.of());
+    }
+
+    boolean isWhole() {
+        return tables.isEmpty();
+    }
+
+    /** Whether a foreign key to a table can be loaded. */
+    boolean hasParent(String table) {
+        return isWhole() || table.equals(tables.get(table));
+    }
+
+    /** A table under the name that it gets. */
+    SqlTable renamed(SqlTable table, SqlCatalog catalog) {
+        TableDescription own = table.description();
+        return hasParent(table.name())
+                ? table
+                : catalog.of(new TableDescription(
+                        own.definition().withName(tables.get(table.name())),
+                        own.status(),
+                        own.version(),
+                        own.created(),
+                        own.size(),
+                        own.indexes(),
+                        own.schemaStatus()));
+    }
+
+    /** The sequences that the tables own, or that their defaults name. Document tables mostly need none, nor the right to read them. */
+    List<Sequence> sequences(List<SqlTable> chosen, SqlCatalog catalog) {
+        if (isWhole()) {
+            return catalog.sequences().all();
+        }
+        List<String> mentions = chosen.stream()
+                .flatMap(table -> Stream.concat(
+                        table.rules().sequences().stream(),
+                        table.definition().columns().stream()
+                                .flatMap(column -> Stream.ofNullable(column.byDefault()))
+                                .map(byDefault -> byDefault instanceof ColumnDefault.Identity identity
+                                        ? identity.sequence()
+                                        : byDefault.clause())))
+                .toList();
+        return mentions.isEmpty()
+                ? List.of()
+                : catalog.sequences().all().stream()
+                        .filter(sequence -> !present.contains(sequence.name())
+                                && mentions.stream()
+                                        .anyMatch(Pattern.compile(
+                                                        "(?i)(?<!\\w)" + Pattern.quote(sequence.name()) + "(?!\\w)")
+                                                .asPredicate()))
+                        .toList();
+    }
+}

@@ -1,0 +1,64 @@
+package io.partita.planner.execute.inspect;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.execute.query.ListedRows;
+import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.write.bulk.JobState.Part;
+import io.partita.planner.execute.write.bulk.JobTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The rows of SHOW JOBS and SHOW JOB. */
+final class JobRows {
+    private static final int MOST_CONFLICTS = 100_000;
+
+    private JobRows() {}
+
+    static RowCursor jobs(ItemStore store) {
+        List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
+        for (JobTable job : JobTable.all(store)) {
+            job.state()
+                    .ifPresent(state -> rows.add(ShownRows.row(
+                            job.job(),
+                            state.text(Part.TABLE),
+                            state.phase().name().toLowerCase(Locale.ROOT),
+                            state.number(Part.ITEMS),
+                            state.number(Part.WRITTEN),
+                            state.number(Part.UNDONE),
+                            state.number(Part.CONFLICTS),
+                            state.text(Part.STARTED),
+                            state.text(Part.STATEMENT))));
+        }
+        return new ListedRows(
+                List.of(
+                        ShownRows.text("job_name"),
+                        ShownRows.text("table_name"),
+                        ShownRows.text("state"),
+                        ShownRows.number("items"),
+                        ShownRows.number("written"),
+                        ShownRows.number("undone"),
+                        ShownRows.number("conflicts"),
+                        ShownRows.text("started_at"),
+                        ShownRows.text("sql_text")),
+                rows);
+    }
+
+    static RowCursor conflicts(String name, ItemStore store) {
+        JobTable job = new JobTable(name, store);
+        if (job.state().isEmpty()) {
+            throw job.unknown();
+        }
+        return new ListedRows(
+                List.of(ShownRows.text("step"), ShownRows.text("item_key"), ShownRows.text("reason")),
+                job.conflicts()
+                        .limit(MOST_CONFLICTS)
+                        .sorted(Comparator.comparing(JobTable.Conflict::isOfUndo)
+                                .thenComparing(JobTable.Conflict::key))
+                        .map(each -> ShownRows.row(each.isOfUndo() ? "undo" : "write", each.key(), each.reason()))
+                        .toList());
+    }
+}

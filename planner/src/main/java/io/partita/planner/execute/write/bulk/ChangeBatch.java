@@ -1,0 +1,218 @@
+package io.partita.planner.execute.write.bulk;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.ReturnValues;
+import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.write.BulkWrites;
+import io.partita.planner.execute.write.OutdatedPlans;
+import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.execute.write.transaction.StoredItems;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.plan.WritePlan;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes one batch of a job, each change on condition that its item still has the old values. For one thread. */
+final class ChangeBatch {
+    /** An expression of DynamoDB has at most 4 KB. An item with more attributes to compare is read first. */
+    private static final int MOST_COMPARED = 100;
+
+    private final SqlTable table;
+    private final BulkTarget target;
+    private final StoredItems stored;
+    private final Map<Integer, String> conflicts = new TreeMap<>();
+    private int foundDone;
+
+    ChangeBatch(SqlTable table, BulkTarget target) {
+        this.table = table;
+        this.target = target;
+        this.stored = new StoredItems(target.context().store());
+    }
+
+    /** The reasons why changes were not written, by their places. */
+    Map<Integer, String> conflicts() {
+        return conflicts;
+    }
+
+    /** How many items had their new values already. */
+    int foundDone() {
+        return foundDone;
+    }
+
+    /**
+     * Writes the changes, which are given by their places.
+     *
+     * @param mayBeDone whether an earlier run may have written some, so that an item with the new values is no conflict
+     * @throws QueryException if a write has failed for another reason than its item; others may have succeeded
+     */
+    void write(Map<Integer, ItemChange> changes, boolean mayBeDone) {
+        // No condition can see an attribute that was added, and a delete would lose it.
+        Predicate<ItemChange> isReadFirst = change ->
+                mayBeDone || change.after() == null || change.watched().size() > MOST_COMPARED;
+        stored.fetch(
+                table.name(),
+                table.definition().key(),
+                changes.values().stream()
+                        .filter(isReadFirst)
+                        .map(this::key)
+                        .distinct()
+                        .toList());
+        Map<ItemChange.Kind, Map<Integer, ItemChange>> open = new EnumMap<>(ItemChange.Kind.class);
+        changes.forEach((place, change) -> {
+            String obstacle = isReadFirst.test(change) ? obstacle(change, current(change)) : null;
+            if (obstacle == null) {
+                open.computeIfAbsent(change.kind(), kind -> new TreeMap<>()).put(place, change);
+            } else if (mayBeDone && obstacle(change.reversed(), current(change.reversed())) == null) {
+                foundDone++;
+            } else {
+                conflicts.put(place, obstacle);
+            }
+        });
+        target.payForReads(stored);
+        open.forEach(this::send);
+    }
+
+    private PrimaryKey key(ItemChange change) {
+        return KeyValues.of(table.definition().key(), change.row());
+    }
+
+    private @Nullable Item current(ItemChange change) {
+        return stored.peek(new ItemId(table.name(), key(change)));
+    }
+
+    /** Why a change does not fit an item, or null if it does. */
+    private static @Nullable String obstacle(ItemChange change, @Nullable Item now) {
+        if (change.before() == null) {
+            return now == null ? null : "the item exists";
+        } else if (now == null) {
+            return "the item is gone";
+        }
+        Set<String> differing = ItemChange.differing(change.before(), now);
+        differing.removeIf(Hidden::isName);
+        if (change.after() != null) {
+            differing.retainAll(change.watched());
+        }
+        return differing.isEmpty() ? null : "changed meanwhile: " + String.join(", ", differing);
+    }
+
+    private void send(ItemChange.Kind kind, Map<Integer, ItemChange> changes) {
+        ItemStore store = target.rowByRow().apply(plan(kind, changes.values()));
+        Iterator<WriteOutcome> outcomes = new BulkWrites(target.context().on(store))
+                .attempt(changes.values().stream().map(this::request).toList())
+                .iterator();
+        changes.forEach((place, change) -> {
+            if (outcomes.next() instanceof WriteOutcome.Failed failed) {
+                conflicts.put(place, reason(change, failed.failure()));
+            }
+        });
+    }
+
+    private static String reason(ItemChange change, StoreException refusal) {
+        if (refusal.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
+            return Objects.requireNonNullElse(obstacle(change, refusal.item()), "changed meanwhile");
+        }
+        QueryException failure = QueryException.of(refusal);
+        if (!failure.isOfRow() || OutdatedPlans.isRefusal(failure)) {
+            throw failure;
+        }
+        return failure.code().sqlState() + ": " + failure.getMessage();
+    }
+
+    /** A plan that is never executed. It tells the constraints what kind of write comes, and to which attributes. */
+    private WritePlan plan(ItemChange.Kind kind, Collection<ItemChange> changes) {
+        WritePlan.ItemKey any = new WritePlan.ItemKey(new Scalar.Missing(), null);
+        return switch (kind) {
+            case DELETE -> new WritePlan.Delete(table, any, null, false, null);
+            case INSERT ->
+                new WritePlan.Put(
+                        table,
+                        List.of(),
+                        null,
+                        RowDefaults.NONE,
+                        WritePlan.Conflict.IGNORE,
+                        WritePlan.ConflictTarget.KEY,
+                        null,
+                        null);
+            case UPDATE ->
+                new WritePlan.Update(
+                        table,
+                        any,
+                        changes.stream()
+                                .flatMap(this::assigned)
+                                .distinct()
+                                .<WritePlan.Assignment>map(name -> new WritePlan.Remove(Path.of(name)))
+                                .toList(),
+                        null,
+                        null,
+                        false,
+                        null);
+        };
+    }
+
+    /** The constraints compute hidden attributes and generated columns again. */
+    private Stream<String> assigned(ItemChange change) {
+        return change.changed().stream()
+                .filter(name ->
+                        !Hidden.isName(name) && !table.rowRules().generated().containsKey(name));
+    }
+
+    private WriteRequest request(ItemChange change) {
+        WriteOptions options = table.guard(new WriteOptions(condition(change), ReturnValues.NONE, true));
+        return switch (change.kind()) {
+            case DELETE -> new WriteRequest.Delete(table.name(), key(change), options);
+            case INSERT -> new WriteRequest.Put(table.name(), table.rowRules().complete(change.row()), options);
+            case UPDATE ->
+                new WriteRequest.UpdateItem(
+                        table.name(),
+                        key(change),
+                        new Update(assigned(change)
+                                .map(name -> action(name, change.after().get(name)))
+                                .toList()),
+                        options);
+        };
+    }
+
+    private static Update.Action action(String name, @Nullable AttributeValue value) {
+        return value == null
+                ? new Update.Remove(Path.of(name))
+                : new Update.SetTo(Path.of(name), new Update.Constant(value));
+    }
+
+    private Condition condition(ItemChange change) {
+        if (change.before() == null) {
+            return WriteKeys.notExists(table);
+        }
+        List<Condition> all = new ArrayList<>(List.of(WriteKeys.exists(table)));
+        change.watched().stream()
+                .filter(name -> !Hidden.isName(name))
+                .limit(MOST_COMPARED)
+                .forEach(name -> all.add(WriteKeys.unchanged(name, change.before())));
+        return all.size() == 1 ? all.get(0) : new Condition.And(all);
+    }
+}

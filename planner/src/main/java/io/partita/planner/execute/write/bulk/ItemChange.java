@@ -1,0 +1,105 @@
+package io.partita.planner.execute.write.bulk;
+
+import com.google.common.collect.Lists;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.access.RowLog;
+import io.partita.planner.model.catalog.SqlTable;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a write does to one item.
+ *
+ * @param before null for an insert
+ * @param after null for a delete
+ * @param inputs the attributes that have decided on an update and on its values
+ */
+record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> inputs) {
+    enum Kind {
+        DELETE,
+        UPDATE,
+        INSERT
+    }
+
+    /** A change takes this many images of a {@link RowLog}: before, after, and the names of the inputs. */
+    private static final int IMAGES = 3;
+
+    Kind kind() {
+        return before == null ? Kind.INSERT : after == null ? Kind.DELETE : Kind.UPDATE;
+    }
+
+    /** An image with the key by which the change finds its item. */
+    Item row() {
+        return Objects.requireNonNullElse(before, after);
+    }
+
+    /** The attributes whose values differ. */
+    Set<String> changed() {
+        return differing(before, after);
+    }
+
+    static Set<String> differing(@Nullable Item one, @Nullable Item other) {
+        Item first = Objects.requireNonNullElse(one, Item.EMPTY);
+        Item second = Objects.requireNonNullElse(other, Item.EMPTY);
+        return Stream.of(first, second)
+                .flatMap(item -> item.attributes().keySet().stream())
+                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The attributes that have to be as they were for the change to be right. */
+    Set<String> watched() {
+        Set<String> watched = changed();
+        watched.addAll(inputs);
+        return watched;
+    }
+
+    ItemChange reversed() {
+        return new ItemChange(after, before, Set.of());
+    }
+
+    /** The change without the attributes that an update neither reads nor writes. */
+    ItemChange reduced(SqlTable table) {
+        Set<String> kept = watched();
+        kept.addAll(table.primaryKey());
+        table.definition().key().attributes().forEach(key -> kept.add(key.name()));
+        return kind() == Kind.UPDATE
+                ? new ItemChange(part(before, kept), part(after, kept), inputs)
+                : new ItemChange(before, after, Set.of());
+    }
+
+    static Item part(Item item, Set<String> names) {
+        Map<String, AttributeValue> attributes = new TreeMap<>(item.attributes());
+        attributes.keySet().retainAll(names);
+        return Item.of(attributes);
+    }
+
+    List<RowLog.Image> images() {
+        Item names =
+                Item.of(inputs.stream().collect(Collectors.toMap(name -> name, name -> AttributeValue.nullValue())));
+        return Stream.of(before, after, names)
+                .map(item -> new RowLog.Image("", Objects.requireNonNullElse(item, Item.EMPTY), item != null))
+                .toList();
+    }
+
+    static List<ItemChange> of(List<RowLog.Image> images) {
+        return Lists.partition(images, IMAGES).stream()
+                .map(each -> new ItemChange(
+                        item(each.get(0)),
+                        item(each.get(1)),
+                        each.get(2).item().attributes().keySet()))
+                .toList();
+    }
+
+    private static @Nullable Item item(RowLog.Image image) {
+        return image.exists() ? image.item() : null;
+    }
+}

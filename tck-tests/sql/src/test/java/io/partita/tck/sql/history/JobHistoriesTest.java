@@ -1,0 +1,127 @@
+package io.partita.tck.sql.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.jdbc.open.StoreTarget;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Jobs whose client stops at any write, and the pace of writes by a clock that only pauses advance. */
+class JobHistoriesTest {
+    private static final int ITEMS = 1_200;
+    private static final String JOB = "UPDATE /*+ JOB(cents) */ prices SET total = total * 100";
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final StoreLease lease = new SharedStores().lease(new StoreTarget.PrivateMemory(false));
+    private final Client client = client(lease.items());
+
+    @BeforeEach
+    void fill() {
+        client.prepare(List.of(
+                "CREATE TABLE prices (id NUMBER PARTITION KEY)",
+                "INSERT INTO prices (id, total) SELECT n, n FROM generate_series(1, " + ITEMS + ") g (n)"));
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        lease.close();
+    }
+
+    private Client client(ItemStore store) {
+        return new Client(store, () -> Instant.EPOCH.plusNanos(nanos.get()), pause -> nanos.addAndGet(pause.toNanos()));
+    }
+
+    /** Runs a statement on a client that does something else after some writes to any table. */
+    private String interrupted(String statement, int writes, Runnable event) {
+        AtomicInteger left = new AtomicInteger(writes);
+        try (Client other = client(new ForwardingStore(lease.items()) {
+            @Override
+            public void close() {
+                // The next client needs the store.
+            }
+
+            @Override
+            public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
+                List<WriteOutcome> outcomes = new ArrayList<>();
+                for (WriteRequest request : requests) {
+                    if (left.getAndDecrement() == 0) {
+                        event.run();
+                    }
+                    outcomes.addAll(super.writeEach(List.of(request)));
+                }
+                return outcomes;
+            }
+        })) {
+            return other.run(statement);
+        }
+    }
+
+    private void stopped(String statement, int writes) {
+        assertThat(interrupted(statement, writes, () -> {
+                    throw new StoreException(ErrorCode.ACCESS_DENIED, "the token has expired");
+                }))
+                .isNotEqualTo(Client.DONE);
+    }
+
+    private void assertFactor(int factor) {
+        assertThat(client.run("SELECT COUNT(*) FROM prices WHERE total = id * " + factor))
+                .isEqualTo("COUNT(*)=" + ITEMS);
+        assertThat(client.run("SHOW JOB cents")).isEqualTo(client.run("SELECT id FROM prices WHERE id = 0"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4, 5, 250, 505, 506, 1_207, 1_208})
+    void aStoppedJobAndItsStoppedUndoChangeEachItemOnce(int writes) {
+        stopped(JOB, writes);
+        client.prepare(List.of(JOB));
+        assertFactor(100);
+        stopped("UNDO JOB cents", Math.min(writes, ITEMS));
+        client.prepare(List.of("UNDO JOB cents"));
+        assertFactor(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 250, 505, 700})
+    void anUnfinishedJobCanBeUndone(int writes) {
+        stopped(JOB, writes);
+        client.prepare(List.of("UNDO JOB cents"));
+        assertFactor(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 250})
+    void aSecondClientTakesTheJobOver(int writes) {
+        assertThat(interrupted(JOB, writes, () -> client.prepare(List.of(JOB)))).containsPattern("55000|WRONG_STATE");
+        assertFactor(100);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE /*+ RATE(units 50) JOB(j) */ prices SET total = -total",
+                "UPDATE /*+ RATE(units 50) */ prices SET text = REPEAT('x', 2500)",
+                "DELETE /*+ RATE(units 50) */ FROM prices",
+                "INSERT /*+ RATE(units 50) */ INTO prices (id) SELECT -id FROM prices"
+            })
+    void writesKeepTheirRate(String statement) {
+        client.prepare(List.of(statement));
+        assertThat(client.execution().tally().consumed().writeUnits() / (nanos.get() / 1e9))
+                .isBetween(49.0, 51.0);
+    }
+}

@@ -1,0 +1,151 @@
+package io.partita.shell.pair;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.dump.DumpedPart;
+import io.partita.planner.dump.DumpedSchema;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.column.IdentityColumn;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.shell.transfer.ConflictRule;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Creates a table as a dump would, and fills it with the stored items of another. It holds one batch at a time. */
+public final class TableCopy {
+    private static final int BATCH_ITEMS = 1_000;
+    private static final long BATCH_BYTES = 4L << 20;
+
+    private final TableEnd source;
+    private final TableEnd target;
+    private final @Nullable ConflictRule conflict;
+    private final Consumer<String> notes;
+    private long read;
+    private long written;
+    private long batchBytes;
+
+    /** Without a rule for conflicts, the target has to be new or empty. */
+    public TableCopy(TableEnd source, TableEnd target, @Nullable ConflictRule conflict, Consumer<String> notes) {
+        this.source = source;
+        this.target = target;
+        this.conflict = conflict;
+        this.notes = notes;
+    }
+
+    /** Returns a summary. */
+    public String run() throws SQLException {
+        List<String> afterRows = List.of();
+        if (target.exists()) {
+            requireFit();
+        } else {
+            afterRows = create();
+        }
+        try {
+            copyRows();
+            for (String statement : afterRows) {
+                target.execute(statement);
+            }
+        } catch (SQLException failure) {
+            notes.accept("the copy is incomplete; "
+                    + (afterRows.isEmpty() && !TableDiff.key(source.table()).isEmpty()
+                            ? "--on-conflict skip continues it"
+                            : "drop its table, and copy again"));
+            throw failure;
+        }
+        return String.format(Locale.ROOT, "%,d copied, %,d skipped", written, read - written);
+    }
+
+    private void requireFit() throws SQLException {
+        SqlTable from = source.table();
+        SqlTable to = target.table();
+        if (!TableDiff.key(from).equals(TableDiff.key(to))
+                || (to.isSqlTable() && !columns(from).equals(columns(to)))) {
+            throw refused("has another key or other columns; partita export and import convert values");
+        } else if ((conflict == null || TableDiff.key(to).isEmpty()) && !target.isEmpty()) {
+            throw refused("has items already; "
+                    + (TableDiff.key(to).isEmpty() ? "empty it" : "add --on-conflict skip or replace")
+                    + ", or choose another name with --to");
+        }
+        notes.accept("the target has the table, so its indexes, constraints and sequences stay as they are");
+    }
+
+    private static Set<List<?>> columns(SqlTable table) {
+        return table.columns().stream()
+                .map(column -> Arrays.asList(column.name(), column.declaredType(), table.requires(column.name())))
+                .collect(Collectors.toSet());
+    }
+
+    private QueryException refused(String why) {
+        return new QueryException(
+                QueryErrorCode.DUPLICATE_TABLE, "the table \"" + target.name() + "\" of the target " + why);
+    }
+
+    /** Creates the table, and returns the statements that complete it after its rows. */
+    private List<String> create() throws SQLException {
+        Set<String> present = new HashSet<>();
+        if (source.table().isSqlTable()) {
+            present.addAll(target.catalog().types().all().keySet());
+            target.catalog().sequences().all().forEach(sequence -> present.add(sequence.name()));
+        }
+        IdentityColumn identity = IdentityColumn.of(source.table().definition());
+        if (identity != null && present.contains(identity.identity().sequence().toLowerCase(Locale.ROOT))) {
+            throw refused("would need the sequence " + identity.identity().sequence()
+                    + ", which is taken; copy under another tablePrefix");
+        }
+        DumpedSchema schema = DumpedSchema.read(
+                source.catalog(),
+                source.options(),
+                new DumpedPart(Map.of(source.table().name(), target.name()), present),
+                true);
+        schema.warnings().forEach(notes);
+        for (String statement : schema.beforeRows()) {
+            target.execute(statement);
+        }
+        return Stream.concat(schema.positions().stream(), schema.afterRows().stream())
+                .toList();
+    }
+
+    private void copyRows() throws SQLException {
+        String clause = switch (Objects.requireNonNullElse(conflict, ConflictRule.FAIL)) {
+            case FAIL -> "";
+            case SKIP -> " ON CONFLICT DO NOTHING";
+            case REPLACE -> " ON CONFLICT DO REPLACE";
+        };
+        Set<String> generated =
+                target.table().rules().declarations().generated().keySet();
+        try (PreparedStatement insert = target.connection()
+                .prepareStatement("INSERT /*+ STORED */ INTO "
+                        + TypeName.quoted(target.table().name()) + " VALUE [?]" + clause)) {
+            source.forEachRow("copying " + source.name(), row -> {
+                Map<String, AttributeValue> given = new LinkedHashMap<>(row);
+                given.keySet().removeAll(generated);
+                insert.setObject(1, AttributeValue.of(given));
+                insert.addBatch();
+                batchBytes += Item.of(row).sizeBytes();
+                if (++read % BATCH_ITEMS == 0 || batchBytes >= BATCH_BYTES) {
+                    send(insert);
+                }
+            });
+            send(insert);
+        }
+    }
+
+    private void send(PreparedStatement insert) throws SQLException {
+        written += Arrays.stream(insert.executeBatch()).sum();
+        batchBytes = 0;
+    }
+}

@@ -1,0 +1,111 @@
+package io.partita.shell.pair;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.jdbc.open.ConnectionSettings;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.jdbc.result.EditedTable;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.dump.DumpedRows;
+import io.partita.planner.model.catalog.RelationLookup;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.shell.progress.Progress;
+import io.partita.shell.session.DatabaseAddress;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Map;
+
+/** A table of some name in one of two databases. It need not exist. Owns its connection. */
+public final class TableEnd implements AutoCloseable {
+    private final PartitaConnection connection;
+    private final StoreLease lease;
+    private final ConnectionSettings settings;
+    private final Identifier name;
+
+    interface RowAction {
+        void accept(Map<String, AttributeValue> row) throws SQLException;
+    }
+
+    public TableEnd(Connection opened, DatabaseAddress address, String name) throws SQLException {
+        this.connection = opened.unwrap(PartitaConnection.class);
+        this.settings = address.settings();
+        this.lease = address.lease();
+        this.name = new Identifier(name, false, Position.NONE);
+        connection.setProperty(ConnectionProperty.DIALECT, "sql");
+        // A paced read may last longer than any snapshot.
+        connection.setProperty(ConnectionProperty.SNAPSHOT_AGE, "0");
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    SqlCatalog catalog() {
+        return lease.engine(settings).catalog();
+    }
+
+    SessionOptions options() {
+        return settings.options();
+    }
+
+    String name() {
+        return name.text();
+    }
+
+    boolean exists() {
+        return RelationLookup.find(name, catalog()) != null;
+    }
+
+    public SqlTable table() {
+        return catalog().table(name);
+    }
+
+    void execute(String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    boolean isEmpty() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return !statement.executeQuery(query() + " LIMIT 1").next();
+        }
+    }
+
+    /** Passes on every row as it is stored, with progress under a title. */
+    void forEachRow(String title, RowAction action) throws SQLException {
+        Progress progress = Progress.onErrors(title);
+        long total = table().description().size().items();
+        long done = 0;
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(query())) {
+            while (rows.next()) {
+                action.accept(Hidden.without(((AttributeValue.MapValue)
+                                rows.unwrap(EditedTable.StoredRow.class).value(0))
+                        .entries()));
+                done++;
+                progress.at(total < done ? -1 : (double) done / total, done);
+            }
+        } finally {
+            progress.end(done);
+        }
+    }
+
+    private String query() {
+        return DumpedRows.wholeItems(table(), "");
+    }
+
+    @Override
+    public void close() throws SQLException {
+        try (lease) {
+            connection.close();
+        }
+    }
+}
