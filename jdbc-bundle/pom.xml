@@ -247,8 +247,12 @@
                   <excludes>
                     <exclude>assets/**</exclude>
                     <!-- Calcite uses only fractions and factorials, which need none of these. -->
+                    <exclude>org/apache/commons/math3/analysis/**</exclude>
+                    <exclude>org/apache/commons/math3/fitting/**</exclude>
+                    <exclude>org/apache/commons/math3/genetics/**</exclude>
                     <exclude>org/apache/commons/math3/geometry/**</exclude>
                     <exclude>org/apache/commons/math3/linear/**</exclude>
+                    <exclude>org/apache/commons/math3/ml/**</exclude>
                     <exclude>org/apache/commons/math3/ode/**</exclude>
                     <exclude>org/apache/commons/math3/optim*/**</exclude>
                     <exclude>org/apache/commons/math3/stat/**</exclude>

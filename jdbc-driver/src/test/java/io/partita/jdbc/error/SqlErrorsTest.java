@@ -112,6 +112,7 @@ class SqlErrorsTest {
                     TRANSACTION_REFUSED,
                     LOCK_NOT_AVAILABLE,
                     NOTHING_DRAWN,
+                    WRONG_STATE,
                     DEPENDENT_OBJECTS,
                     NOT_SUPPORTED,
                     CANCELLED -> SQLNonTransientException.class;

@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  partita copy dynamodb://eu-west-1 ./data --table app --read-rate 500",
             "  partita copy ./data //127.0.0.1:8000 --table app --to app_test --rate 200",
+            "  partita copy ./data ./other --table app --on-conflict replace",
             "",
             "Exit codes: 0 copied, 1 failed, 2 wrong usage, 3 no connection."
         })

@@ -25,6 +25,8 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  partita diff dynamodb://eu-west-1 ./data --table app --rate 500",
+            "  partita diff ./data //127.0.0.1:8000 --table app",
+            "  partita diff ./data ./data --table app --to app_restored",
             "",
             "A line begins with - if only the source has it, with + if only the target",
             "has it, and with ~ if both have it in different forms.",

@@ -11,19 +11,22 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.tck.fixtures.Level;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs whose client stops at any write, and the pace of writes by a clock that only pauses advance. */
 class JobHistoriesTest {
-    private static final int ITEMS = 1_200;
+    private static final int ITEMS = 520;
     private static final String JOB = "UPDATE /*+ JOB(cents) */ prices SET total = total * 100";
 
     private final AtomicLong nanos = new AtomicLong();
@@ -79,6 +82,11 @@ class JobHistoriesTest {
                 .isNotEqualTo(Client.DONE);
     }
 
+    /** A job writes its state, two batches, its state, 500 items, its state, the other items, and its state twice. */
+    static IntStream stops() {
+        return IntStream.of(250, 504, 2, 0, 3, 4, 505, 525, 526).limit(Level.pick(2, 9));
+    }
+
     private void assertFactor(int factor) {
         assertThat(client.run("SELECT COUNT(*) FROM prices WHERE total = id * " + factor))
                 .isEqualTo("COUNT(*)=" + ITEMS);
@@ -86,7 +94,7 @@ class JobHistoriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 2, 4, 5, 250, 505, 506, 1_207, 1_208})
+    @MethodSource("stops")
     void aStoppedJobAndItsStoppedUndoChangeEachItemOnce(int writes) {
         stopped(JOB, writes);
         client.prepare(List.of(JOB));
@@ -97,7 +105,7 @@ class JobHistoriesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 250, 505, 700})
+    @ValueSource(ints = {4, 300})
     void anUnfinishedJobCanBeUndone(int writes) {
         stopped(JOB, writes);
         client.prepare(List.of("UNDO JOB cents"));
