@@ -164,13 +164,24 @@ final class DraftResult {
                         computed().keySet());
     }
 
+    private boolean changesPlaces() {
+        return draft.before != null
+                && RowRewrite.changesPlaces(
+                        draft.before,
+                        key,
+                        draft.indexes,
+                        draft.packed,
+                        renamed(),
+                        computed().keySet());
+    }
+
     /** Guards name rows by their keys, and are made of their values. So they get a new id if either changes. */
     private TableConstraint numbered(TableConstraint constraint) {
         if (!needsGuards(draft, constraint)) {
             return constraint.with(constraint.name(), TableConstraint.NO_GUARDS);
         } else if (constraint.id() != TableConstraint.NO_GUARDS
                 && !draft.rebuilt.contains(constraint.name())
-                && !movesRows()) {
+                && !changesPlaces()) {
             return losesIndex(constraint) || becomesUnindexed(constraint)
                     ? constraint.with(constraint.name(), draft.nextId())
                     : constraint;
@@ -342,7 +353,7 @@ final class DraftResult {
                                                         && each.id() == TableConstraint.NO_GUARDS))
                                         .map(TableConstraint::name),
                                 Stream.concat(
-                                        Stream.of(draft.keyName()).filter(name -> movesRows()),
+                                        Stream.of(draft.keyName()).filter(name -> changesPlaces()),
                                         draft.columns.stream()
                                                         .anyMatch(slot -> slot.userType instanceof Domain
                                                                 && (slot.origin == null

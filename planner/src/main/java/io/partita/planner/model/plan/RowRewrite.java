@@ -1,7 +1,9 @@
 package io.partita.planner.model.plan;
 
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.PackedKey;
@@ -90,16 +92,39 @@ public record RowRewrite(
             Map<String, PackedKey> packed,
             Map<String, String> renamed,
             Set<String> computed) {
+        return !hasKeys(before.definition(), key, indexes)
+                || changesPlaces(before, key, indexes, packed, renamed, computed);
+    }
+
+    /** Whether it does so by more than new names. */
+    public static boolean changesPlaces(
+            SqlTable before,
+            KeySchema key,
+            List<IndexDefinition> indexes,
+            Map<String, PackedKey> packed,
+            Map<String, String> renamed,
+            Set<String> computed) {
         List<String> placing = TableKeys.parts(key.attributes(), packed).stream()
                 .map(RuleText::column)
                 .toList();
-        return !key.equals(before.definition().key())
+        return !hasKeys(renaming(renamed).apply(before.definition()), key, indexes)
                 || placing.stream().anyMatch(computed::contains)
                 || !placing.stream()
                         .map(column -> renamed.getOrDefault(column, column))
                         .toList()
-                        .equals(TableKeys.placing(before))
-                || !local(indexes).equals(local(before.definition().indexes()));
+                        .equals(TableKeys.placing(before));
+    }
+
+    /** The conversion for columns, given by their new names, with their former ones. */
+    public static Conversion renaming(Map<String, String> renamed) {
+        return new Conversion(
+                renamed.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey)),
+                Set.of(),
+                Map.of());
+    }
+
+    private static boolean hasKeys(TableDefinition table, KeySchema key, List<IndexDefinition> indexes) {
+        return key.equals(table.key()) && local(indexes).equals(local(table.indexes()));
     }
 
     private static List<IndexDefinition> local(List<IndexDefinition> indexes) {

@@ -146,7 +146,11 @@ final class StatementRunner {
         if (settings.isForPeople()
                 && DESCRIPTIONS.contains(new ScriptReader(text).nextWord())
                 && TEXT_COLUMNS.contains(last)) {
-            showLines(rows, labels.size());
+            if (labels.contains("left_out")) {
+                showProposals(rows);
+            } else {
+                showLines(rows, labels.size());
+            }
             return;
         }
         boolean follows = FOLLOWING.matcher(text).find();
@@ -171,6 +175,16 @@ final class StatementRunner {
         printer.notes().forEach(this::warn);
         if (settings.isForPeople()) {
             results.writer().println("(" + counted(count, "row") + ")");
+        }
+    }
+
+    /** Prints the views of SHOW ENTITIES as a script. */
+    private void showProposals(ResultSet rows) throws SQLException {
+        while (rows.next()) {
+            results.writer()
+                    .println("-- " + counted(rows.getLong("sampled_rows"), "row") + " of the sample, "
+                            + rows.getLong("left_out") + " left out");
+            results.writer().println(rows.getString("statement") + ";");
         }
     }
 

@@ -23,7 +23,11 @@ public record SourceTable(
         int recoveryDays,
         long items) {
     public SourceTable withSchema(TableSchema schema) {
-        return new SourceTable(definition.withSchema(schema), created, expiry, recoveryDays, items);
+        return with(definition.withSchema(schema));
+    }
+
+    public SourceTable with(TableDefinition other) {
+        return new SourceTable(other, created, expiry, recoveryDays, items);
     }
 
     /** What a restore brings back: the key, the schema, the indexes and the throughput. */

@@ -67,13 +67,31 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
 
     /** Returns the index of the same values under their new names. Its entries keep their places. */
     public IndexDefinition apply(IndexDefinition index) {
-        KeySchema key = index.key();
         return new IndexDefinition(
                 index.name(),
                 index.scope(),
-                new KeySchema(follow(key.partitions()), follow(key.sorts()), key.ordered(), namesOf(key.nullable())),
+                apply(index.key()),
                 new IndexProjection(
                         index.projection().kind(), namesOf(index.projection().included())));
+    }
+
+    /** The same table with the new names in its key and its indexes. */
+    public TableDefinition apply(TableDefinition table) {
+        return table.withKey(apply(table.key()))
+                .withIndexes(table.indexes().stream().map(this::apply).toList());
+    }
+
+    private KeySchema apply(KeySchema key) {
+        return new KeySchema(follow(key.partitions()), follow(key.sorts()), key.ordered(), namesOf(key.nullable()));
+    }
+
+    public boolean renamesKeyOf(TableDefinition table) {
+        return renamed.keySet().stream().anyMatch(table.key()::contains);
+    }
+
+    /** All records of a stream have the same key attributes. */
+    public boolean breaksStreamOf(TableDefinition table) {
+        return table.settings().stream().isOn() && renamesKeyOf(table);
     }
 
     private List<KeySchema.KeyAttribute> follow(List<KeySchema.KeyAttribute> attributes) {
@@ -124,8 +142,7 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
 
     /** Whether all items and entries of a table keep their places, and each entry has what its conversion needs. */
     public boolean keepsPlacesIn(TableDefinition table) {
-        return table.key().attributes().stream()
-                        .noneMatch(key -> overwrites(key.name()) || renamed.containsKey(key.name()))
+        return table.key().attributes().stream().noneMatch(key -> overwrites(key.name()))
                 && table.indexes().stream()
                         .allMatch(index -> index.key().attributes().stream().noneMatch(key -> overwrites(key.name()))
                                 && index.projection().included().stream().noneMatch(this::isDisplaced));

@@ -65,6 +65,12 @@ public record ConversionHistory(List<Dated> all) {
         return name;
     }
 
+    /** Whether a key had its present names in an earlier generation. */
+    public boolean hasKept(KeySchema key, int generation) {
+        return key.attributes().stream()
+                .allMatch(each -> nameIn(generation, each.name()).equals(each.name()));
+    }
+
     /** Those that follow a generation. */
     public List<Dated> after(int generation) {
         return all.subList(generation, generation());

@@ -71,6 +71,10 @@ public record TableDefinition(
         return new TableDefinition(name, key, columns, indexes, tags, newSettings, comment, rules);
     }
 
+    public TableDefinition withKey(KeySchema newKey) {
+        return new TableDefinition(name, newKey, columns, indexes, tags, settings, comment, rules);
+    }
+
     public TableDefinition withName(String newName) {
         return new TableDefinition(newName, key, columns, indexes, tags, settings, comment, rules);
     }

@@ -6,6 +6,7 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ConversionHistory;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import java.util.List;
 import java.util.Objects;
@@ -21,8 +22,19 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
         return Stream.of(lastEnded(), last())
                 .filter(segment -> conversionsOf(segment).generation() == generation)
                 .findFirst()
-                .orElse(lastEnded())
-                .table();
+                .map(Segment::table)
+                .orElseGet(this::betweenSegments);
+    }
+
+    /** No segment has the schema between two conversions that it spans. The keys still have to fit the items. */
+    private SourceTable betweenSegments() {
+        SourceTable earlier = lastEnded().table();
+        TableDefinition definition = earlier.definition();
+        for (ConversionHistory.Dated step :
+                conversions().after(conversionsOf(lastEnded()).generation())) {
+            definition = step.conversion().apply(definition);
+        }
+        return earlier.with(definition);
     }
 
     private Segment lastEnded() {
@@ -97,18 +109,20 @@ public record Replay(ArchiveFiles archive, Segment base, List<Segment> log, long
 
     /** Reads the items that are different at a later time of the same chain. */
     public void compare(SegmentChain chain, long later, Runnable check, Consumer<Archive.Difference> reader) {
-        Keyspace keys = Keyspace.ofTable(0, base.table().definition().key());
+        List<Segment> between = chain.between(archive, time, later);
+        Segment latest = between.isEmpty() ? last() : between.get(between.size() - 1);
+        Keyspace keys = Keyspace.ofTable(0, latest.table().definition().key());
         // As in a stream, a conversion is a change from when the item is stored again.
         try (VersionCursor items = items(check, ConversionHistory.NONE);
-                VersionCursor changes =
-                        LatestChanges.of(archive, chain.between(archive, time, later), time, later, check)) {
+                VersionCursor changes = LatestChanges.of(archive, between, time, later, check)) {
             for (KeyJoin both = new KeyJoin(items, changes); both.next(); check.run()) {
                 VersionCursor.Version change = both.right();
                 Item before = KeyJoin.item(both.left());
                 Item after = KeyJoin.item(change);
                 if (change != null && !Objects.equals(before, after)) {
                     reader.accept(new Archive.Difference(
-                            keys.keyAttributes(Objects.requireNonNullElse(after, before)),
+                            keys.keyAttributes(ItemGenerations.current(
+                                    conversionsOf(latest), Objects.requireNonNullElse(after, before))),
                             before,
                             after,
                             TimedNames.instant(change.time())));

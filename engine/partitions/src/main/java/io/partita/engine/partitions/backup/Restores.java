@@ -95,10 +95,10 @@ final class Restores implements JobWork {
         boolean isMadeBySql = !past.rules().isEmpty()
                 || past.columns().stream().anyMatch(column -> past.key().contains(column.name()))
                 || !past.schema().options().isEmpty();
-        if (!isMadeBySql && past.schema().equals(today.schema())) {
+        if (!isMadeBySql && past.schema().equals(today.schema()) && past.key().equals(today.key())) {
             return today;
         }
-        TableDefinition table = today.withIndexes(past.indexes());
+        TableDefinition table = today.withKey(past.key()).withIndexes(past.indexes());
         TableSettings settings = today.settings();
         TableSettings.Throughput ofTable = settings.throughput();
         Map<String, TableSettings.Throughput> ofIndexes = past.indexes().stream()

@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -112,16 +111,10 @@ public final class Catalog {
         return hasConversions;
     }
 
-    /** The table of a storage key if that has had a conversion, or else null. */
-    public @Nullable Table convertedTable(byte[] storageKey) {
-        PartitionPlace place = hasConversions ? place(storageKey) : null;
-        return place == null || place.table().conversions().generation() == 0 ? null : place.table();
-    }
-
     /** Returns the stored item of a key as it is in the generation of its table. */
     public @Nullable Item converted(byte[] storageKey, @Nullable Item stored) {
-        Table table = convertedTable(storageKey);
-        return table == null || stored == null ? stored : ItemGenerations.current(table.conversions(), stored);
+        PartitionPlace place = hasConversions ? place(storageKey) : null;
+        return place == null || stored == null ? stored : place.table().current(stored);
     }
 
     public TableStreams streams() {

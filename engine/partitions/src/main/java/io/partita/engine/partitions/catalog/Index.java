@@ -59,7 +59,9 @@ public record Index(
 
     /** The same with the names that its attributes have in a later definition of its table. */
     Index following(TableDefinition table) {
-        IndexDefinition renamed = table.settings().conversions().apply(definition, conversions.generation());
-        return renamed.equals(definition) ? this : of(id(), renamed, status, table.key(), partitions);
+        ConversionHistory later = table.settings().conversions();
+        return later.generation() == conversions.generation()
+                ? this
+                : of(id(), later.apply(definition, conversions.generation()), status, table.key(), partitions);
     }
 }

@@ -1,7 +1,9 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
@@ -124,6 +126,11 @@ public final class Table {
 
     public ConversionHistory conversions() {
         return definition.settings().conversions();
+    }
+
+    /** Returns a stored item or index entry as it is in the generation of the table. */
+    public Item current(Item stored) {
+        return ItemGenerations.current(conversions(), stored);
     }
 
     /** The attributes that no write may store now. */
@@ -260,6 +267,11 @@ public final class Table {
                 next,
                 partitions,
                 indexes.stream().map(index -> index.following(newDefinition)).toList());
+    }
+
+    /** Its items as a snapshot has them that is older than the names of its key. */
+    public Table withFormerKey(KeySchema former) {
+        return new Table(id(), definition.withKey(former), revision(version), partitions, List.of());
     }
 
     Table with(TimeToLive newTimeToLive, long newVersion) {

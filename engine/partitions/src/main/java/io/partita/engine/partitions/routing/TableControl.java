@@ -207,6 +207,7 @@ public final class TableControl {
                     ErrorCode.NOT_SUPPORTED, "Conversions need feature level 5; upgrade all nodes of the cluster");
         } else if (table.settings().replication().isGlobal()
                 || !conversion.keepsPlacesIn(table)
+                || conversion.breaksStreamOf(table)
                 || !conversion.isShort()
                 || table.settings().conversions().areTooLarge()) {
             throw new StoreException(
@@ -216,9 +217,7 @@ public final class TableControl {
         }
         return conversion.equals(Conversion.NONE)
                 ? table
-                : table.withSettings(table.settings().withConversions(all))
-                        .withIndexes(
-                                table.indexes().stream().map(conversion::apply).toList());
+                : conversion.apply(table.withSettings(table.settings().withConversions(all)));
     }
 
     private void configure(TableUpdate.Configure configure) {

@@ -2,7 +2,6 @@ package io.partita.engine.partitions.upkeep;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.encoding.ItemEncoding;
-import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Expiry;
 import io.partita.engine.api.item.Item;
@@ -122,7 +121,7 @@ public final class ExpirySweep {
                     }
                     byte[] value = items.value();
                     bytes += value.length;
-                    Item item = ItemGenerations.current(table.conversions(), ItemEncoding.decode(value));
+                    Item item = table.current(ItemEncoding.decode(value));
                     if (hasExpired.test(item) && mayDelete(table, items.key())) {
                         if (isGated) {
                             deletes.add(GatedExpiry.delete(table, item, hasExpired));

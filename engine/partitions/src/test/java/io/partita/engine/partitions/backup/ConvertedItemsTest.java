@@ -18,6 +18,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.stream.ShardPosition;
 import io.partita.engine.api.stream.StreamId;
+import io.partita.engine.api.stream.StreamRecord;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexDefinition;
@@ -89,10 +90,18 @@ final class ConvertedItemsTest {
         random = new Random(seed);
         EmbeddedOptions options = EmbeddedOptions.DEFAULT.withPartitionsPerTable(4);
         bench = new BackupBench(Long.MAX_VALUE, seed % 2 == 0 ? options : options.withDeferredIndexes(), this::stepped);
-        bench.store.updateTable(new TableUpdate.SwitchStream(TABLE, StreamView.NEW_AND_OLD_IMAGES));
+        boolean renamesKey = Math.floorMod(seed, 4) < 2;
+        if (!renamesKey) {
+            switchOnStream();
+        }
         bench.service().keepHistory(TABLE, 1);
         for (int step = 0; step < 160; step++) {
             act(step);
+            if (renamesKey && step % 30 == 15) {
+                rename(keyName(), "key" + step, false);
+            } else if (renamesKey && step == 136) {
+                switchOnStream();
+            }
             assertThat(bench.scan(TABLE)).containsExactlyInAnyOrderElementsOf(items());
             Instant time = bench.tick();
             if (step % 10 == 0) {
@@ -115,13 +124,28 @@ final class ConvertedItemsTest {
                                 .indexes()
                                 .get(index.name())
                                 .size()));
-        assertThat(streamed()).containsExactlyInAnyOrderElementsOf(items());
+        if (renamesKey) {
+            assertThat(records())
+                    .isNotEmpty()
+                    .allSatisfy(record -> assertThat(record.keys().attributes()).containsOnlyKeys(keyName()));
+        } else {
+            assertThat(streamed()).containsExactlyInAnyOrderElementsOf(items());
+        }
+    }
+
+    private void switchOnStream() {
+        bench.store.updateTable(new TableUpdate.SwitchStream(TABLE, StreamView.NEW_AND_OLD_IMAGES));
+    }
+
+    private String keyName() {
+        return definition().key().partition().name();
     }
 
     @Test
     void aConversionMovesNoItemAndNoEntry() {
         bench = new BackupBench();
         addIndex("byA", "a", IndexProjection.ALL);
+        switchOnStream();
         for (Conversion conversion : List.of(
                 new Conversion(Map.of("pk", "id"), Set.of(), Map.of()),
                 new Conversion(Map.of("b", "pk"), Set.of(), Map.of()),
@@ -162,7 +186,7 @@ final class ConvertedItemsTest {
             }
             case 11, 12, 13, 14 -> remove(key, name());
             default -> {
-                model.put(key, new HashMap<>(Map.of("pk", AttributeValue.of(key))));
+                model.put(key, new HashMap<>(Map.of(keyName(), AttributeValue.of(key))));
                 NAMES.stream()
                         .filter(name -> random.nextBoolean())
                         .forEach(name -> model.get(key).put(name, value()));
@@ -230,7 +254,7 @@ final class ConvertedItemsTest {
                     Map<String, AttributeValue> entry = new HashMap<>(item);
                     entry.keySet()
                             .removeIf(name -> !index.projection().equals(IndexProjection.ALL)
-                                    && !List.of("pk", key).contains(name)
+                                    && !List.of(keyName(), key).contains(name)
                                     && !index.projection().included().contains(name));
                     return Item.of(entry);
                 })
@@ -241,19 +265,25 @@ final class ConvertedItemsTest {
 
     /** The items at which the stream arrives. Each record has to go on from the one before. */
     private List<Item> streamed() {
+        Map<Item, Item> latest = new HashMap<>();
+        records()
+                .forEach(record ->
+                        assertThat(latest.put(record.keys(), record.newImage())).isEqualTo(record.oldImage()));
+        return latest.values().stream().filter(Objects::nonNull).toList();
+    }
+
+    private List<StreamRecord> records() {
         Streams streams = bench.store.streams();
         StreamId stream = streams.list(TABLE).get(0);
-        Map<Item, Item> latest = new HashMap<>();
-        streams.describe(stream)
-                .shards()
-                .forEach(shard -> streams.read(
+        return streams.describe(stream).shards().stream()
+                .flatMap(shard -> streams
+                        .read(
                                 stream,
                                 streams.iterator(stream, shard.id(), ShardPosition.End.TRIM_HORIZON),
                                 Streams.MAX_RECORDS)
                         .records()
-                        .forEach(record -> assertThat(latest.put(record.keys(), record.newImage()))
-                                .isEqualTo(record.oldImage())));
-        return latest.values().stream().filter(Objects::nonNull).toList();
+                        .stream())
+                .toList();
     }
 
     private void runBackground() {

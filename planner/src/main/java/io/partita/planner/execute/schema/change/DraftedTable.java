@@ -61,8 +61,7 @@ public record DraftedTable(
     public DraftedTable converted(Conversion more) {
         return new DraftedTable(
                 origin,
-                definition.withIndexes(
-                        definition.indexes().stream().map(more::apply).toList()),
+                more.apply(definition),
                 inherited,
                 isEmptied,
                 origin == null ? conversion : conversion.andThen(more));

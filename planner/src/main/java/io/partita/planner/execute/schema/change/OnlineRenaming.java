@@ -18,7 +18,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Renames columns of a large table with one conversion, in which its indexes and guards stay as they are. That needs new names which no row
@@ -39,16 +38,12 @@ final class OnlineRenaming {
         this.plan = plan;
         this.before = plan.before();
         this.after = after;
-        this.conversion = new Conversion(
-                plan.rows().renamed().entrySet().stream()
-                        .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey)),
-                Set.of(),
-                Map.of());
+        this.conversion = RowRewrite.renaming(plan.rows().renamed());
     }
 
     /** Returns false, with the table as it was, if the rows have to be rewritten instead. */
     boolean tryRun(Runnable whenHeld) {
-        if (!context.worksOnline(before) || !onlyRenames()) {
+        if (!context.worksOnline(before) || !onlyRenames() || conversion.breaksStreamOf(before.definition())) {
             return false;
         }
         ChangeLease lease = new ChangeLease(context, before, true);
@@ -61,16 +56,15 @@ final class OnlineRenaming {
         Set<String> freed = new HashSet<>(renamed.values());
         freed.removeAll(renamed.keySet());
         TableRules rules = TableRules.of(after.schema());
+        TableDefinition converted = conversion.apply(before.definition());
         return !renamed.isEmpty()
                 && plan.rows()
                         .equals(new RowRewrite(renamed, Map.of(), Map.of(), null, freed, Set.of(), Set.of(), Set.of()))
                 && after.name().equals(before.name())
                 && rules.packed().keySet().equals(before.rules().packed().keySet())
                 && identities(rules).equals(identities(before.rules()))
-                && before.definition().indexes().stream()
-                        .map(conversion::apply)
-                        .collect(Collectors.toSet())
-                        .equals(Set.copyOf(after.indexes()));
+                && converted.key().equals(after.key())
+                && Set.copyOf(converted.indexes()).equals(Set.copyOf(after.indexes()));
     }
 
     /** The binder gives a unique constraint a new id only because it expects to build its index again. */

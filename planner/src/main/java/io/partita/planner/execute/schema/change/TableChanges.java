@@ -200,7 +200,9 @@ public final class TableChanges {
                                 rows::fills)
                         : planned,
                 rows.altered());
-        if (RowRewrite.movesRows(
+        if (new OnlineRenaming(settling, plan, after).tryRun(whenHeld)) {
+            return;
+        } else if (RowRewrite.movesRows(
                 before,
                 after.key(),
                 after.indexes(),
@@ -209,8 +211,6 @@ public final class TableChanges {
                 rows.computed().keySet())) {
             context.writers().await(OpenWriters.locks(before, TableRules.of(after.schema())), () -> {});
             new TableMove(context, settling).run(before, after, rows, plan.followers(), whenHeld);
-            return;
-        } else if (new OnlineRenaming(settling, plan, after).tryRun(whenHeld)) {
             return;
         }
         List<IndexDefinition> missing = new ChangeInPlace(context, settling, before, after, rows, false)

@@ -241,6 +241,7 @@ final class DraftTables {
         DraftedTable next = conversion == null ? table : table.converted(conversion);
         if (conversion != null
                 && !(conversion.keepsPlacesIn(table.definition())
+                        && !conversion.renamesKeyOf(table.definition())
                         && next.conversion().isShort()
                         && (table.origin() == null || holds.canConvert(table.origin())))) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, "The rows of " + table.name() + " have to be rewritten");

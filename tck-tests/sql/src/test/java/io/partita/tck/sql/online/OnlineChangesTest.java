@@ -115,6 +115,66 @@ class OnlineChangesTest {
     }
 
     @Test
+    void aRenamedKeyKeepsItsRowsAndRules() throws SQLException {
+        owner.script("""
+        ALTER TABLE orders ADD FOREIGN KEY (buyer) REFERENCES buyers ON DELETE CASCADE
+        CREATE TABLE lines (ordered INT REFERENCES orders, n INT, PRIMARY KEY (ordered, n))
+        INSERT INTO lines SELECT 3, g FROM GENERATE_SERIES(1, 1100) g
+        """);
+        assertThat(change(
+                        "ALTER TABLE orders RENAME id TO num",
+                        () -> other.run("UPDATE orders SET mail = 'new' WHERE id = 1")))
+                .containsOnly("checking orders");
+        assertThat(change(
+                        "ALTER TABLE lines RENAME n TO line, RENAME ordered TO num",
+                        () -> other.run("DELETE FROM lines WHERE ordered = 3 AND n = 1")))
+                .containsOnly("checking lines");
+        assertThat(other.run("SELECT MIN(line) FROM orders JOIN lines USING (num) WHERE mail = 'm3'"))
+                .containsExactly("2");
+        assertThat(other.run("SELECT mail FROM orders WHERE num < 3 ORDER BY num"))
+                .containsExactly("new", "m2");
+        assertThat(state(() -> other.run("INSERT INTO orders (num) VALUES (1200)")))
+                .isEqualTo("23505");
+        assertThat(state(() -> other.run("UPDATE orders SET mail = 'm900' WHERE num = 4")))
+                .isEqualTo("23505");
+        assertThat(state(() -> other.run("DELETE FROM orders WHERE num = 3"))).isEqualTo("23503");
+        owner.script("DELETE FROM buyers WHERE id = 1\nBACKUP TABLE orders\nRESTORE TABLE orders AS copy FROM BACKUP");
+        assertThat(other.run("SELECT COUNT(num) FROM copy")).containsExactly("800");
+    }
+
+    @Test
+    void aLocalIndexFollowsTheNamesOfItsKey() throws SQLException {
+        owner.script("""
+        CREATE TABLE visits (site INT, n INT, took INT, page TEXT, PRIMARY KEY (site, n), LOCAL INDEX by_time (site, took))
+        INSERT INTO visits SELECT MOD(g, 2), g, -g, 'home' FROM GENERATE_SERIES(1, 1100) g
+        """);
+        assertThat(change(
+                        "ALTER TABLE visits RENAME site TO host, RENAME took TO millis",
+                        () -> other.run("DELETE FROM visits WHERE site = 0 AND n = 1100")))
+                .containsOnly("checking visits");
+        other.run("DELETE FROM visits WHERE host = 0 AND n = 1098");
+        String quickest = "SELECT n FROM visits WHERE host = 0 AND millis < -1093 ORDER BY millis";
+        assertThat(other.run(quickest)).containsExactly("1096", "1094");
+        assertThat(other.items(quickest)).isEqualTo(2);
+    }
+
+    @Test
+    void aStreamKeepsTheNamesOfItsKey() throws SQLException {
+        owner.run("ALTER TABLE orders SET (stream = 'new_image')");
+        assertThatThrownBy(() -> owner.run("ALTER TABLE orders RENAME id TO num"))
+                .hasMessageContaining("a stream");
+        other.run("UPDATE orders SET num = 1 WHERE id = 1");
+    }
+
+    @Test
+    void aTransactionRenamesAKey() throws SQLException {
+        try (Client migrator = new Client(url + "&edition=2")) {
+            migrator.script("BEGIN\nALTER TABLE orders RENAME id TO num\nDELETE FROM orders WHERE num = 1\nCOMMIT");
+        }
+        assertThat(other.run("SELECT MIN(num) FROM orders")).containsExactly("2");
+    }
+
+    @Test
     void aNameThatRowsHaveAlreadyIsMergedAsInASmallTable() throws SQLException {
         other.run("UPDATE orders SET label = 'own' WHERE id = 700");
         assertThat(state(() -> owner.run("ALTER TABLE orders RENAME code TO label")))

@@ -50,7 +50,7 @@ public record IndexedValue(Keyspace guards, AttributeValue packed, Table owner, 
     }
 
     private PrimaryKey row(OrderedStore.Entries rows) {
-        return owner.key().keyOf(ItemEncoding.decode(rows.value()));
+        return owner.key().keyOf(owner.current(ItemEncoding.decode(rows.value())));
     }
 
     /** Whether one of the rows that have this value meets a test. */

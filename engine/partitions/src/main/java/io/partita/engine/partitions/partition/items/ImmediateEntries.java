@@ -44,7 +44,7 @@ public final class ImmediateEntries {
             return false;
         }
         Item read = ItemEncoding.decode(entry);
-        byte[] item = writes.get(Objects.requireNonNull(table.items().keyOf(read)));
+        byte[] item = writes.get(Objects.requireNonNull(table.items().keyOf(table.current(read))));
         IndexEntry now = item == null ? null : IndexEntry.of(index, ItemEncoding.decode(item));
         return now == null || !now.isStoredAs(read);
     }

@@ -166,8 +166,7 @@ public final class ItemWriter {
         }
         IndexedValue value = guards.valueOf(storageKey);
         Item stored = value == null ? stored(storageKey) : guards.read(value, storageKey);
-        Item before =
-                stored == null ? null : ItemGenerations.current(place.table().conversions(), stored);
+        Item before = stored == null ? null : place.table().current(stored);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
         if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
             throw StoreException.conflict();
@@ -255,9 +254,7 @@ public final class ItemWriter {
             return;
         }
         Item item = stored(storageKey);
-        if (item != null
-                && Expiry.at(attribute, now)
-                        .test(ItemGenerations.current(place.table().conversions(), item))) {
+        if (item != null && Expiry.at(attribute, now).test(place.table().current(item))) {
             stage(place, storageKey, new ChangeRecord(sequence, item, null, null, time), true);
         }
     }
@@ -433,8 +430,9 @@ public final class ItemWriter {
 
     private static AttributeValue partitionKey(Table table, ChangeRecord change) {
         Item item = change.after() != null ? change.after() : change.before();
-        AttributeValue value =
-                item == null ? null : item.get(table.key().partition().name());
+        AttributeValue value = item == null
+                ? null
+                : table.current(item).get(table.key().partition().name());
         if (value == null) {
             throw new IllegalStateException("an item without its partition key");
         }

@@ -9,6 +9,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** What a write makes of the item that it finds. */
@@ -35,6 +36,12 @@ public final class WriteEffect {
         Item after = written(command, table, before, isPart);
         if (after == null || command instanceof ItemCommand.CheckItem) {
             return after;
+        }
+        if (command.schemaVersion() == 0
+                && table.conversions().generation() > 0
+                && !Arrays.equals(table.items().keyOf(after), command.storageKey())) {
+            // The key has got other names since the write was checked.
+            throw StoreException.schemaChanged(table.name());
         }
         for (String name : table.reserved()) {
             if (after.get(name) != null && (before == null || before.get(name) == null)) {

@@ -71,7 +71,7 @@ public final class MoveWriter {
         PartitionPlace place = checkComing(move.arrival());
         MoveState state = checkAttempt(move.arrival(), move.attempt());
         for (Entry entry : move.entries()) {
-            if (!place.partition().range().contains(entry.storageKey())) {
+            if (!place.partition().range().contains(entry.storageKey()) || isAhead(place, entry)) {
                 throw CatalogRefusals.moved();
             }
         }
@@ -91,6 +91,17 @@ public final class MoveWriter {
         if (cursor != null) {
             put(move.arrival(), new MoveState(state.attempt(), 0, cursor));
         }
+    }
+
+    /** Whether the local indexes cannot take an item until this set has adopted the latest conversion of its table. */
+    private static boolean isAhead(PartitionPlace place, Entry entry) {
+        byte[] value = entry.value();
+        return value != null
+                && place.index() == null
+                && !place.table().localIndexes().isEmpty()
+                && !OriginRows.isKey(entry.storageKey())
+                && ItemEncoding.generation(ItemEncoding.decode(value))
+                        > place.table().conversions().generation();
     }
 
     private void stageRow(byte[] key, byte @Nullable [] value) {

@@ -7,9 +7,11 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.guards.IndexedValue;
 import io.partita.engine.storage.OrderedReads;
@@ -78,16 +80,22 @@ public final class PartitionReader {
 
     /** What makes the stored entries of a page those of today, or null if they are. */
     private @Nullable UnaryOperator<Item> conversion(PageRequest request) {
-        Table table = catalog.get().convertedTable(request.range().from());
-        if (table == null) {
+        PartitionPlace place = catalog.get().place(request.range().from());
+        if (place == null) {
             return null;
         }
+        Table table = place.table();
         ConversionHistory conversions = table.conversions();
         Index index = table.index(request.keyspace().id());
-        if (index == null) {
-            return item -> ItemGenerations.current(conversions, item);
-        } else if (!index.keyspace().attributes().equals(request.keyspace().attributes())) {
+        Keyspace own = index == null ? table.items() : index.keyspace();
+        if (own.space() != request.keyspace().space()) {
+            return null;
+        } else if (!own.attributes().equals(request.keyspace().attributes())) {
             throw StoreException.schemaChanged(table.name());
+        } else if (conversions.generation() == 0) {
+            return null;
+        } else if (index == null) {
+            return table::current;
         }
         return entry -> ItemGenerations.isOutdated(conversions, entry)
                 ? IndexEntry.project(index, ItemGenerations.current(conversions, entry))

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.shards;
 
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.ConversionHistory;
@@ -31,9 +32,14 @@ public final class ShardWriter {
         if (place.table().definition().settings().stream().isOn()
                 && change.before() != null
                 && ItemGenerations.isOutdated(conversions, change.before())) {
-            // A stream shows the conversion of an item before its next write.
-            Item converted = ItemGenerations.current(conversions, change.before());
-            stage(place, new ChangeRecord(change.sequence(), change.before(), converted, null, change.time()), false);
+            // A stream shows the conversion of an item before its next write. It is younger than the names of the key.
+            Item converted = place.table().current(change.before());
+            if (conversions.hasKept(place.table().key(), ItemEncoding.generation(change.before()))) {
+                stage(
+                        place,
+                        new ChangeRecord(change.sequence(), change.before(), converted, null, change.time()),
+                        false);
+            }
             stage(
                     place,
                     new ChangeRecord(change.sequence(), converted, change.after(), change.transaction(), change.time()),
