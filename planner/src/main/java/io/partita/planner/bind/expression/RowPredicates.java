@@ -169,17 +169,8 @@ public final class RowPredicates {
                 position);
         Relation rows = new Relation.Derived(
                 subquery.query(), Optional.of(new Identifier("row", true, position)), names, position);
-        Query.Select select = new Query.Select(
-                List.of(),
-                false,
-                List.of(),
-                Optional.of(list),
-                Optional.of(rows),
-                Optional.empty(),
-                List.of(),
-                Optional.empty(),
-                List.of(),
-                position);
+        Query.Select select =
+                Query.Select.of(List.of(new Query.Output(list, Optional.empty(), position)), rows, Optional.empty());
         Expression row = new Expression.ScalarSubquery(
                 new Query(List.of(), false, select, List.of(), Optional.empty(), Optional.empty(), position), position);
         return new RowValue(
