@@ -68,6 +68,8 @@
     <!-- The tags of the tests that the levels ci and all add. docs/internals/development.md describes them. -->
     <tags.ci>ci,cluster,postgresql</tags.ci>
     <tags.all>extended,clients,dynalite</tags.all>
+    <!-- The profile quick builds the archive, and so do the levels that test it. -->
+    <assembly.skipAssembly>true</assembly.skipAssembly>
     <excludedGroups>${tags.ci},${tags.all}</excludedGroups>
 
     <aircompressor.version>2.0.3</aircompressor.version>
@@ -766,6 +768,7 @@
       <id>ci</id>
       <properties>
         <tests.level>ci</tests.level>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
         <groups>scaled,${tags.ci}</groups>
         <excludedGroups>${tags.all}</excludedGroups>
       </properties>
@@ -775,6 +778,7 @@
       <id>all</id>
       <properties>
         <tests.level>all</tests.level>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
         <excludedGroups/>
       </properties>
     </profile>
@@ -842,6 +846,7 @@
       <id>quick</id>
       <properties>
         <skipTests>true</skipTests>
+        <assembly.skipAssembly>false</assembly.skipAssembly>
       </properties>
       <build>
         <plugins>

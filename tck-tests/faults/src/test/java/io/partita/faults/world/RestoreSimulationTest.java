@@ -7,9 +7,11 @@ import io.partita.tck.fixtures.Seeds;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worlds in which tables are restored. Each checks eight restores at random times. */
+@Tag("ci")
 final class RestoreSimulationTest {
     @Test
     void everyRestoreHasExactlyTheWritesUpToItsTime() {

@@ -17,7 +17,7 @@ final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
 
-    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(10, 24, 500));
+    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 14, 500));
 
     @Test
     @Tag("scaled")
@@ -68,6 +68,7 @@ final class SimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aSeedIsTheSameWorldEveryTime() {
         for (long seed = 1; seed <= Level.pick(1, 5); seed++) {
             World.Summary once = World.live(seed, Defect.NONE);

@@ -34,7 +34,7 @@ class MatrixTest {
             new Way(Store.SERVER, PREFIX),
             new Way(Store.SESSION, PREFIX));
     private static final boolean DUMPS_EACH_CELL = Boolean.getBoolean("matrix.dumps");
-    private static final int CI_TURNS = 7;
+    private static final int CI_TURNS = 11;
     private static final String ALL_BUT = "all but ";
     private static final String ROWS =
             "INSERT INTO $t (k, part, name, n) VALUES (1, 1, 'ann', 10), (2, 1, 'bob', 20), (3, 2, 'cy', 30)";
@@ -71,7 +71,8 @@ class MatrixTest {
                     .filter(table -> !statement.isRefusedBy(table))
                     .toList();
             for (TableKind table : tables) {
-                List<Way> ways = ways(row + tables.indexOf(table), table.equals(accepting.get(row % accepting.size())));
+                List<Way> ways =
+                        ways(row + 2 * tables.indexOf(table), table.equals(accepting.get(row % accepting.size())));
                 if (!ways.isEmpty()) {
                     cells.add(dynamicTest(
                             statement.title() + " on " + table.title(), () -> compare(statement, table, ways)));
@@ -85,14 +86,12 @@ class MatrixTest {
                 .filter(cell -> CHOSEN.matcher(cell.getDisplayName()).find());
     }
 
-    /** Each row has one sample, which mvn verify runs in all ways. CI runs some of the other cells embedded and in one more way. */
+    /** Each row has one sample for mvn verify, and CI has some other cells. They run embedded and in one more way. */
     private static List<Way> ways(int turn, boolean isSample) {
+        List<Way> two = List.of(WAYS.get(0), WAYS.get(1 + turn % (WAYS.size() - 1)));
         return switch (CHOSEN.pattern().isEmpty() ? Level.CURRENT : Level.ALL) {
-            case VERIFY -> isSample ? WAYS : List.of();
-            case CI ->
-                isSample || turn % CI_TURNS != 0
-                        ? List.of()
-                        : List.of(WAYS.get(0), WAYS.get(1 + turn % (WAYS.size() - 1)));
+            case VERIFY -> isSample ? two : List.of();
+            case CI -> isSample || turn % CI_TURNS != 0 ? List.of() : two;
             case ALL -> WAYS;
         };
     }

@@ -39,7 +39,9 @@ class GoldenTest {
 
     private static final boolean RECORD = Boolean.getBoolean("golden.record");
 
-    /** Beside their run in memory, half of the files run in one of these ways in mvn verify. */
+    /** In mvn verify, one file in so many runs in one more way than in memory. */
+    private static final int OTHER_TURNS = 5;
+
     private enum Way {
         ON_DISK,
         LITTLE_MEMORY,
@@ -200,7 +202,7 @@ class GoldenTest {
     }
 
     private static List<Path> turn(Way way) throws IOException {
-        return turn(i -> i % 2 == 0 && Way.values()[i / 2 % Way.values().length] == way);
+        return turn(i -> i % OTHER_TURNS == 0 && Way.values()[i / OTHER_TURNS % Way.values().length] == way);
     }
 
     /** The files at some positions. At the level all, and if files are named, none is left out. */

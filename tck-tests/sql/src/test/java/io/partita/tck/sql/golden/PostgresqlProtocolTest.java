@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
  * The golden statements of the dialect postgresql give their recorded rows, counts and SQLSTATEs to pgjdbc. The other
  * blocks of their files run through Partita's driver, on the same database.
  */
+@Tag("ci")
 class PostgresqlProtocolTest {
     @TestFactory
     Stream<DynamicTest> goldenFiles() throws IOException {
