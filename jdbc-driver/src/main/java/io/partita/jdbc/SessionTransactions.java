@@ -116,7 +116,7 @@ final class SessionTransactions {
             advisoryLocks.requireHeld();
         }
         // A definition that no longer binds must fail before it commits the transaction.
-        Plan plan = isDefinition(query.lastPlan()) ? query.plan() : query.lastPlan();
+        Plan plan = query.lastPlan().defines() ? query.plan() : query.lastPlan();
         if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             warnOfRollback(execution);
@@ -141,7 +141,7 @@ final class SessionTransactions {
             return query.execute(parameters, execution);
         } else if (plan instanceof Plan.OfPort) {
             return query.execute(parameters, execution);
-        } else if (isDefinition(plan) && !draftsDefinitions()) {
+        } else if (plan.defines() && !draftsDefinitions()) {
             return define(query, parameters, execution, () -> session.execute(query, parameters, execution));
         }
         settings.warnOfRollback(execution);
@@ -155,7 +155,7 @@ final class SessionTransactions {
         options = execution.options();
         requireNoFailure();
         advisoryLocks.requireHeld();
-        if (isDefinition(query.plan()) && !draftsDefinitions()) {
+        if (query.plan().defines() && !draftsDefinitions()) {
             return define(
                     query,
                     parameters.stream().findFirst().orElse(List.of()),
@@ -216,13 +216,6 @@ final class SessionTransactions {
                     case COMMIT, ROLLBACK, ROLLBACK_TO -> true;
                     default -> false;
                 };
-    }
-
-    private static boolean isDefinition(Plan plan) {
-        return plan instanceof Plan.Defining
-                || (plan instanceof Plan.Explaining explaining
-                        && explaining.analyze()
-                        && isDefinition(explaining.plan()));
     }
 
     private boolean draftsDefinitions() {

@@ -397,9 +397,10 @@ public final class PreparedQuery {
     /** A definition holds the tables that it changes, and so needs the check only for the query that fills a new table. */
     private DefinitionCheck watchDefinitions(Execution execution) {
         Plan plan = compiled.plan();
-        DefinitionCheck check =
-                new DefinitionCheck(engine.catalog(), compiled.definitions(), catalogVersion, writesRows(plan));
-        boolean readsRows = writesRows(plan) || !(plan instanceof Plan.Defining || plan instanceof Plan.CheckingTable);
+        boolean isQuery = plan instanceof Plan.Reading;
+        boolean writes = !isQuery && writesRows(plan);
+        DefinitionCheck check = new DefinitionCheck(engine.catalog(), compiled.definitions(), catalogVersion, writes);
+        boolean readsRows = isQuery || writes || !(plan instanceof Plan.Defining || plan instanceof Plan.CheckingTable);
         execution.setReadCheck(readsRows ? check : Execution.ReadCheck.NONE);
         return check;
     }

@@ -51,8 +51,8 @@ public enum StatementKind {
             return TRANSACTING;
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() && of(explaining.plan()).writes ? RETURNING : READING;
-        } else if (plan instanceof Plan.Bulk) {
-            return plan instanceof Plan.BulkWriting bulk && bulk.isDryRun() ? RETURNING : WRITING;
+        } else if (plan instanceof Plan.BulkWriting bulk) {
+            return bulk.isDryRun() ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Staged staged) {
             return of(staged.main()).returnsRows ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Writing writing) {

@@ -31,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 /** What a statement does, ready to execute again and again. Immutable, free of Calcite's types, and cached. */
 public sealed interface Plan {
 
+    /** Whether its execution changes a definition. Every execution asks, and a call is cheaper than a test for an interface. */
+    default boolean defines() {
+        return false;
+    }
+
     /**
      * Rows.
      *
@@ -138,7 +143,12 @@ public sealed interface Plan {
     record ChangingTemporaryViews(List<String> dropped, List<TemporaryView> created) implements Plan {}
 
     /** A change of the catalog. */
-    sealed interface Defining extends Plan {}
+    sealed interface Defining extends Plan {
+        @Override
+        default boolean defines() {
+            return true;
+        }
+    }
 
     /**
      * CREATE TABLE.
@@ -444,6 +454,11 @@ public sealed interface Plan {
 
     /** EXPLAIN of another plan. */
     record Explaining(Plan plan, boolean analyze, ExplainFormat format) implements Plan {
+        @Override
+        public boolean defines() {
+            return analyze && plan.defines();
+        }
+
         public static final List<ColumnDescription> COLUMNS =
                 List.of(new ColumnDescription("plan", SqlType.STRING, null, null));
     }

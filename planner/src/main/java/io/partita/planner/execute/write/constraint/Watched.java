@@ -24,10 +24,16 @@ import java.util.stream.Stream;
 /** The columns of a table on which its constraints and hidden attributes depend. */
 final class Watched {
     /** Each execution of a write asks, and the answer follows from its plan. Plans are compared by identity. */
-    private static final Cache<WritePlan, Boolean> KEEPS_RULES =
+    private static final Cache<WritePlan, Needs> NEEDS =
             Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
 
+    private record Needs(boolean keepsRules, boolean comparesNewKeys) {}
+
     private Watched() {}
+
+    private static Needs needs(WritePlan write) {
+        return NEEDS.get(write, plan -> new Needs(touchesRules(plan), comparesNewKeys(plan)));
+    }
 
     /** The sets of columns that each count together. */
     private static Stream<Set<String>> groups(SqlTable table) {
@@ -93,7 +99,8 @@ final class Watched {
 
     /** Whether a write needs more than its own requests. A new row gets its hidden attributes and its checks without a transaction. */
     static boolean concerns(WritePlan write) {
-        return keepsRules(write) || comparesNewKeys(write);
+        Needs needs = needs(write);
+        return needs.keepsRules() || needs.comparesNewKeys();
     }
 
     private static boolean comparesNewKeys(WritePlan write) {
@@ -104,7 +111,7 @@ final class Watched {
 
     /** Whether it needs them for more than the other spellings of its keys. */
     static boolean keepsRules(WritePlan write) {
-        return KEEPS_RULES.get(write, Watched::touchesRules);
+        return needs(write).keepsRules();
     }
 
     private static boolean touchesRules(WritePlan write) {

@@ -84,14 +84,16 @@ public final class Statistics {
     public void publish() {
         estimates.publish();
         touched.forEach(PartitionSize::publish);
-        renewed.keySet().forEach(partitions::remove);
-        for (PartitionSize size : touched) {
-            if (renewed.get(size.partition()) == size) {
-                partitions.put(size.partition(), size);
+        if (!renewed.isEmpty()) {
+            renewed.keySet().forEach(partitions::remove);
+            for (PartitionSize size : touched) {
+                if (renewed.get(size.partition()) == size) {
+                    partitions.put(size.partition(), size);
+                }
             }
+            renewed.clear();
         }
         touched.clear();
-        renewed.clear();
     }
 
     /** The batch was not committed. */
