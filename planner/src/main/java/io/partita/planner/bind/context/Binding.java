@@ -130,7 +130,7 @@ public record Binding(
         if (!views.isEmpty() && (has(meaning) || options.precedes(meaning))) {
             views.ofEdition().add(views.names().get(views.names().size() - 1));
         }
-        return difference == null || !views.isEmpty() ? has(meaning) : hasOrWarns(meaning, difference);
+        return (difference == null || !views.isEmpty()) ? has(meaning) : hasOrWarns(meaning, difference);
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */

@@ -107,20 +107,12 @@ public record RowRewrite(
         List<String> placing = TableKeys.parts(key.attributes(), packed).stream()
                 .map(RuleText::column)
                 .toList();
-        return !hasKeys(renaming(renamed).apply(before.definition()), key, indexes)
+        return !hasKeys(Conversion.reversing(renamed).apply(before.definition()), key, indexes)
                 || placing.stream().anyMatch(computed::contains)
                 || !placing.stream()
                         .map(column -> renamed.getOrDefault(column, column))
                         .toList()
                         .equals(TableKeys.placing(before));
-    }
-
-    /** The conversion for columns, given by their new names, with their former ones. */
-    public static Conversion renaming(Map<String, String> renamed) {
-        return new Conversion(
-                renamed.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey)),
-                Set.of(),
-                Map.of());
     }
 
     private static boolean hasKeys(TableDefinition table, KeySchema key, List<IndexDefinition> indexes) {

@@ -37,6 +37,14 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
         filled = Collections.unmodifiableMap(new TreeMap<>(filled));
     }
 
+    /** Renames the values of a map to its keys. */
+    public static Conversion reversing(Map<String, String> names) {
+        return new Conversion(
+                names.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey)),
+                Set.of(),
+                Map.of());
+    }
+
     private String nameOf(String former) {
         return renamed.getOrDefault(former, former);
     }

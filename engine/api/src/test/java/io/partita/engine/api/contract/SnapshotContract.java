@@ -6,6 +6,7 @@ import static io.partita.engine.api.contract.Samples.key;
 import static io.partita.engine.api.contract.Samples.value;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.partita.engine.api.error.ErrorCode;
@@ -23,10 +24,13 @@ import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.IndexProjection;
+import io.partita.engine.api.table.TableDescription;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +97,32 @@ interface SnapshotContract extends StoreUnderTest {
                 .containsAll(ofA);
         assertThat(store().count(table, null, snapshot)).hasValue(4);
         assertThat(store().count(table, "global", snapshot)).hasValue(4);
+        store().release(snapshot);
+    }
+
+    @Test
+    default void aSnapshotKeepsTheNamesOfItsKeys() {
+        String table = filledTable();
+        TableDescription before = store().describeTable(table);
+        assumeFalse(before.definition().settings().stream().isOn(), "a stream keeps the names of its key");
+        Snapshot snapshot = open(table);
+        store().updateTable(new TableUpdate.Alter(
+                table,
+                table,
+                before.definition().schema(),
+                null,
+                before.schemaStatus().version(),
+                new Conversion(Map.of("pk", "id", "n", "m"), Set.of(), Map.of())));
+        ReadOptions paged = ReadOptions.DEFAULT.withLimit(1).in(snapshot);
+        assertThat(store().batchGet(new BatchGetRequest(
+                                table, List.of(key("b", 1), key("a", 1)), Samples.projection("n"), false, snapshot))
+                        .items())
+                .containsExactly(item("n", 4), item("n", 1));
+        assertThat(queryAll(querying(table, "global", "g", paged))).endsWith(row("b", 1, 4));
+        assertThat(scanAll(new ScanRequest(table, null, 0, 1, paged))).contains(row("b", 1, 4));
+        assertThat(store().count(table, "global", snapshot)).hasValue(4);
+        assertThat(queryAll(querying(table, "local", "b", ReadOptions.DEFAULT.withConsistent(true))))
+                .containsExactly(item("id", "b", "sk", 1, "m", 4));
         store().release(snapshot);
     }
 

@@ -76,7 +76,7 @@ final class TableScan implements VersionCursor {
         }
         // Replica sets that are not read for a long time would end their views.
         context.store.renew(cut.snapshot());
-        Page next = context.store.scan(now.withFormerKey(table.key()), cut, lastKey);
+        Page next = context.store.scan(now, cut, lastKey);
         page = next.items().iterator();
         lastKey = next.lastKey();
         hasMore = lastKey != null;

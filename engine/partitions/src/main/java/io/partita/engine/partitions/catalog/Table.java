@@ -4,6 +4,7 @@ import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.ConversionHistory;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.Replication;
@@ -16,6 +17,7 @@ import io.partita.engine.partitions.keyspace.Keyspace;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -269,9 +271,33 @@ public final class Table {
                 indexes.stream().map(index -> index.following(newDefinition)).toList());
     }
 
-    /** Its items as a snapshot has them that is older than the names of its key. */
-    public Table withFormerKey(KeySchema former) {
-        return new Table(id(), definition.withKey(former), revision(version), partitions, List.of());
+    /** The table with the names that its keys had before the latest renaming, or null if there was none. */
+    public @Nullable Table beforeRenaming() {
+        List<ConversionHistory.Dated> all = conversions().all();
+        for (int generation = all.size() - 1; generation >= 0; generation--) {
+            Map<String, String> renamed = all.get(generation).conversion().renamed();
+            if (!renamed.isEmpty()) {
+                Conversion back = Conversion.reversing(renamed);
+                TableDefinition former = back.apply(definition)
+                        .withSettings(definition
+                                .settings()
+                                .withConversions(new ConversionHistory(all.subList(0, generation))));
+                return new Table(
+                        id(),
+                        former,
+                        revision(version),
+                        partitions,
+                        indexes.stream()
+                                .map(index -> Index.of(
+                                        index.id(),
+                                        back.apply(index.definition()),
+                                        index.status(),
+                                        former.key(),
+                                        index.partitions()))
+                                .toList());
+            }
+        }
+        return null;
     }
 
     Table with(TimeToLive newTimeToLive, long newVersion) {

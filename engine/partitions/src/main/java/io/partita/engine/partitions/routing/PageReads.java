@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.OrderedRange;
@@ -21,6 +22,7 @@ import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.replicaset.SetReads;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -88,8 +90,14 @@ final class PageReads {
 
     /** @param isCaughtUp whether the caller has waited for the global index already */
     private Page queryOnce(QueryRequest request, IntFunction<SetReads> sets, boolean isCaughtUp) {
+        return underItsNames(
+                tables.table(request.table()),
+                request.index(),
+                request.options(),
+                target -> queryOnce(target, request, sets, isCaughtUp));
+    }
 
-        ReadTarget target = ReadTarget.of(tables.table(request.table()), request.index());
+    private Page queryOnce(ReadTarget target, QueryRequest request, IntFunction<SetReads> sets, boolean isCaughtUp) {
         KeyCondition condition = request.key();
         ReadOptions options = request.options();
         target.check(options);
@@ -157,7 +165,11 @@ final class PageReads {
 
     private Page scanOnce(Supplier<Table> table, ScanRequest request, IntFunction<SetReads> sets) {
         checkSegments(request);
-        ReadTarget target = ReadTarget.of(table.get(), request.index());
+        return underItsNames(
+                table.get(), request.index(), request.options(), target -> scanOnce(target, request, sets));
+    }
+
+    private Page scanOnce(ReadTarget target, ScanRequest request, IntFunction<SetReads> sets) {
         ReadOptions options = request.options();
         target.check(options);
         if (request.range() != null) {
@@ -181,6 +193,25 @@ final class PageReads {
             }
         }
         return page.finished();
+    }
+
+    /** A snapshot keeps the names that the keys had at its opening. Its replicas refuse all others, so a read tries the former ones in turn. */
+    private static Page underItsNames(
+            Table table, @Nullable String index, ReadOptions options, Function<ReadTarget, Page> reading) {
+        StoreException first = null;
+        for (Table named = table; named != null; named = named.beforeRenaming()) {
+            try {
+                return reading.apply(ReadTarget.of(named, index));
+            } catch (StoreException refusal) {
+                if (refusal.code() != ErrorCode.VALIDATION
+                        || options.snapshot() == null
+                        || Snapshot.OF_REQUEST.equals(options.snapshot())) {
+                    throw refusal;
+                }
+                first = first == null ? refusal : first;
+            }
+        }
+        throw Objects.requireNonNull(first);
     }
 
     /** The keys of some hashes, without the entries that begin with NULL, which lie at the end of each bucket. */

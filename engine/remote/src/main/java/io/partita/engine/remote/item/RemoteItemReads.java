@@ -19,6 +19,7 @@ import io.partita.engine.remote.value.EngineValues;
 import io.partita.engine.remote.value.KeyNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
 import software.amazon.awssdk.services.dynamodb.model.BatchGetItemRequest;
 import software.amazon.awssdk.services.dynamodb.model.BatchGetItemResponse;
@@ -72,7 +73,11 @@ public final class RemoteItemReads {
     }
 
     private BatchGetResponse batchGet(BatchGetRequest request, Shape shape) {
-        KeyedProjection projection = KeyedProjection.of(request.projection(), shape.key());
+        // Only Partita has snapshots, and it answers in order. Their items may have former names in their keys.
+        boolean isOrdered = request.snapshot() != null;
+        KeyedProjection projection = isOrdered
+                ? new KeyedProjection(shape.key(), request.projection(), Set.of())
+                : KeyedProjection.of(request.projection(), shape.key());
         ExpressionWriter expressions = new ExpressionWriter();
         KeysAndAttributes keys = KeysAndAttributes.builder()
                 .keys(keys(request, shape))
@@ -89,7 +94,9 @@ public final class RemoteItemReads {
                 nodes.call(CallEffect.READ, request.table(), client -> client.batchGetItem(wire));
         List<Item> items = EngineValues.items(response.responses().getOrDefault(request.table(), List.of()));
         return new BatchGetResponse(
-                projection.inOrder(items, request.keys()),
+                isOrdered
+                        ? items.stream().map(projection::withoutAdded).toList()
+                        : projection.inOrder(items, request.keys()),
                 unprocessed(response, shape),
                 Units.read(response.consumedCapacity()));
     }

@@ -126,7 +126,7 @@ final class QueryOperation implements Operation {
         if (!consistentIndexes) {
             Selection.refuseConsistentIndex(request, table);
         }
-        StartKeys.check(startKey, table, schema);
+        StartKeys.check(StartKeys.ofToday(startKey, call), table, schema);
         KeyCondition condition = key.of(schema);
         checkFilter(request, schema);
         KeyPaths.check(table, projection, filter);

@@ -132,10 +132,10 @@ final class ScanOperation implements Operation {
                         .returnConsumedCapacity(request));
         KeySchema schema = QueryOperation.schema(table, index);
         if (index == null) {
-            StartKeys.checkOfTableScan(startKey, schema);
+            StartKeys.checkOfTableScan(StartKeys.ofToday(startKey, call), schema);
         } else if (range == null) {
             // The store checks the start of a range. A cache node does not know which attributes may be NULL.
-            StartKeys.check(startKey, table, schema);
+            StartKeys.check(StartKeys.ofToday(startKey, call), table, schema);
         }
         KeyPaths.check(table, projection, filter);
         if (form == Form.PUBLIC) {

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.server.call.Call;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.Parameters;
@@ -27,6 +28,11 @@ final class StartKeys {
         return attributes == null
                 ? null
                 : Item.of(attributes.checked(fault -> PLAIN.matcher(fault).find() ? fault : INVALID + ": " + fault));
+    }
+
+    /** Returns null within a snapshot. That may be older than the names of the key, so only the store can check its start. */
+    static @Nullable Item ofToday(@Nullable Item startKey, Call call) {
+        return call.snapshot() == null ? startKey : null;
     }
 
     /**

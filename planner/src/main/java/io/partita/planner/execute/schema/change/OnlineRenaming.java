@@ -38,7 +38,7 @@ final class OnlineRenaming {
         this.plan = plan;
         this.before = plan.before();
         this.after = after;
-        this.conversion = RowRewrite.renaming(plan.rows().renamed());
+        this.conversion = Conversion.reversing(plan.rows().renamed());
     }
 
     /** Returns false, with the table as it was, if the rows have to be rewritten instead. */

@@ -65,12 +65,13 @@ class BusyShopTest {
                 System.out.println(shop.takeWaits() + " " + change);
             }
             shop.finish();
-            List<String> codes = migrator.run("SELECT code FROM orders WHERE MOD(id, 10) = 0 LIMIT 150");
+            migrator.run("ALTER TABLE orders RENAME id TO num");
+            List<String> codes = migrator.run("SELECT code FROM orders WHERE MOD(num, 10) = 0 LIMIT 150");
             for (String code : codes) {
                 assertThat(migrator.run(
                                 "SELECT code FROM orders WHERE LOWER(code) = '" + code.toLowerCase(Locale.ROOT) + "'"))
                         .containsExactly(code);
-                assertThatThrownBy(() -> migrator.run("INSERT INTO orders (id, code) VALUES (0, '" + code + "')"))
+                assertThatThrownBy(() -> migrator.run("INSERT INTO orders (num, code) VALUES (0, '" + code + "')"))
                         .hasMessageContaining("by_code");
             }
             assertThatThrownBy(() -> migrator.run("DELETE FROM buyers WHERE id = 7"))
