@@ -70,8 +70,8 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
         result.fetchSize = execution.fetchSize();
         result.maxFieldSize = statement.getMaxFieldSize();
         if (kind.updatable()) {
-            EditedTable table =
-                    EditedTable.of(plan, cursor.columns(), statement.session().catalog(), statement);
+            EditedTable table = EditedTable.of(
+                    plan, cursor.columns(), statement.session().catalog(), execution.options(), statement);
             if (table == null) {
                 execution.warn(new Execution.Warning(
                         SqlState.OPTION_CHANGED.code(),

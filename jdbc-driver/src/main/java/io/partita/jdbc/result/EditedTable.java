@@ -4,11 +4,15 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Quoting;
+import io.partita.planner.bind.ViewDefinitionBinder;
+import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.plan.RowTree;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.ColumnDescription;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -41,22 +45,24 @@ public final class EditedTable {
     /** The attributes of the key that SQL compares as times. Two items may spell one time differently. */
     private final List<String> times;
 
-    private EditedTable(Statement origin, SqlTable table, List<ColumnDescription> columns) {
+    private final boolean isView;
+
+    private EditedTable(Statement origin, Named relation, List<@Nullable String> attributes, List<String> key) {
         this.origin = origin;
-        this.table = quoted(table.name());
-        this.attributes = columns.stream()
-                .map(column -> table.name().equals(column.table()) ? column.attribute() : null)
-                .toList();
+        this.table = quoted(relation.name());
+        this.attributes = attributes;
         this.stored = attributes.stream().filter(Objects::nonNull).distinct().toList();
-        this.key = table.primaryKey();
+        this.key = key;
+        this.isView = relation instanceof View;
         this.times = key.stream()
-                .filter(name -> table.column(name).orElseThrow().type().isTemporal())
+                .filter(name -> relation instanceof SqlTable own
+                        && own.column(name).orElseThrow().type().isTemporal())
                 .toList();
     }
 
     /** The table of a query whose rows are items with their whole primary key; null for any other plan. */
     public static @Nullable EditedTable of(
-            Plan plan, List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
+            Plan plan, List<ColumnDescription> columns, SqlCatalog catalog, SessionOptions options, Statement origin) {
         Plan query = plan instanceof Plan.Locking locking ? locking.query() : plan;
         RowNode node = query instanceof Plan.Reading reading ? reading.root() : null;
         while (node instanceof RowNode.Project
@@ -67,15 +73,53 @@ public final class EditedTable {
                 || node instanceof RowNode.Qualify) {
             node = RowTree.inputs(node).get(0);
         }
-        Optional<String> name = columns.stream()
+        if (!(node instanceof RowNode.Access)) {
+            return null;
+        }
+        return ofEntityView(columns, catalog, origin)
+                .filter(view -> options.dialect() != SessionOptions.Dialect.PARTIQL && view.hasKey())
+                .or(() -> ofTable(columns, catalog, origin).filter(EditedTable::hasKey))
+                .orElse(null);
+    }
+
+    private static Optional<EditedTable> ofTable(
+            List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
+        return columns.stream()
                 .map(ColumnDescription::table)
                 .filter(Objects::nonNull)
-                .findFirst();
-        if (node instanceof RowNode.Access && name.filter(catalog::hasTable).isPresent()) {
-            EditedTable edited = new EditedTable(origin, catalog.table(name.get()), columns);
-            return !edited.key.isEmpty() && edited.stored.containsAll(edited.key) ? edited : null;
-        }
-        return null;
+                .findFirst()
+                .filter(catalog::hasTable)
+                .map(catalog::table)
+                .map(table -> new EditedTable(
+                        origin,
+                        table,
+                        columns.stream()
+                                .map(column -> table.name().equals(column.table()) ? column.attribute() : null)
+                                .toList(),
+                        table.primaryKey()));
+    }
+
+    /** Only a write through such a view keeps the keys of its items right. */
+    private static Optional<EditedTable> ofEntityView(
+            List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
+        List<ColumnDescription.@Nullable Source> sources =
+                columns.stream().map(ColumnDescription::source).toList();
+        return sources.stream()
+                .filter(source -> source != null && source.view() != null)
+                .findFirst()
+                .map(source -> catalog.views().get(source.view()))
+                .map(view -> new EditedTable(
+                        origin,
+                        view,
+                        sources.stream()
+                                .map(source ->
+                                        source != null && view.name().equals(source.view()) ? source.name() : null)
+                                .toList(),
+                        ViewDefinitionBinder.primaryKey(view, catalog)));
+    }
+
+    private boolean hasKey() {
+        return !key.isEmpty() && stored.containsAll(key);
     }
 
     void requireStored(int column) throws SQLException {
@@ -96,23 +140,27 @@ public final class EditedTable {
                 .collect(Collectors.joining(", "));
         List<@Nullable AttributeValue> values = new ArrayList<>(changes.values());
         values.addAll(keyOf(row));
-        return execute("UPDATE " + table + " SET " + assignments + whereKey(), values, row);
+        return execute("UPDATE " + table + " SET " + assignments + whereKey() + returning(), values, row);
     }
 
     /** Returns the row as it is stored; its computed columns are NULL. */
     List<@Nullable AttributeValue> insert(Map<Integer, AttributeValue> values) throws SQLException {
         List<String> entries = new ArrayList<>();
         for (int column : values.keySet()) {
-            entries.add(Quoting.literal(attributes.get(column)) + ": ?");
+            entries.add(isView ? quoted(attributes.get(column)) : Quoting.literal(attributes.get(column)) + ": ?");
         }
+        String row = isView
+                ? " (" + String.join(", ", entries) + ") VALUES ("
+                        + String.join(", ", Collections.nCopies(entries.size(), "?")) + ")"
+                : " VALUE {" + String.join(", ", entries) + "}";
         return execute(
-                "INSERT INTO " + table + " VALUE {" + String.join(", ", entries) + "}",
+                "INSERT INTO " + table + row + returning(),
                 new ArrayList<>(values.values()),
                 Collections.nCopies(attributes.size(), null));
     }
 
     void delete(List<@Nullable AttributeValue> row) throws SQLException {
-        execute("DELETE FROM " + table + whereKey(), keyOf(row), row);
+        execute("DELETE FROM " + table + whereKey() + returning(), keyOf(row), row);
     }
 
     List<@Nullable AttributeValue> read(List<@Nullable AttributeValue> row) throws SQLException {
@@ -122,7 +170,9 @@ public final class EditedTable {
     private List<@Nullable AttributeValue> execute(
             String sql, List<@Nullable AttributeValue> parameters, List<@Nullable AttributeValue> before)
             throws SQLException {
-        try (PreparedStatement statement = origin.getConnection().prepareStatement(sql, storedNames())) {
+        try (PreparedStatement statement = isView
+                ? origin.getConnection().prepareStatement(sql)
+                : origin.getConnection().prepareStatement(sql, storedNames())) {
             statement.setQueryTimeout(origin.getQueryTimeout());
             for (int i = 0; i < parameters.size(); i++) {
                 statement.setObject(i + 1, parameters.get(i));
@@ -151,6 +201,11 @@ public final class EditedTable {
         /** The value of a column, from 0; null for MISSING. */
         @Nullable
         AttributeValue value(int column);
+    }
+
+    /** Generated keys are attributes of a table, so the columns of a view are asked for in the statement. */
+    private String returning() {
+        return isView ? " RETURNING " + String.join(", ", storedNames()) : "";
     }
 
     private String[] storedNames() {

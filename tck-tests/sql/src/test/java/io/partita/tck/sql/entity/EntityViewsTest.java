@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
@@ -184,5 +185,29 @@ class EntityViewsTest {
      UPDATE chosen SET urgent = 1, creator = 'bob'""".formatted(filter));
             assertThat(other.run("SELECT owner || creator FROM tasks")).containsExactly("annbob");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SELECT * FROM orders", "SELECT status, nr, day, buyer, total + 1 FROM orders"})
+    void anUpdatableResultKeepsTheKeysRight(String query) throws SQLException {
+        try (Statement statement = client.statement()
+                .getConnection()
+                .createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE)) {
+            ResultSet rows = statement.executeQuery(query + " WHERE buyer = 'U7' AND day < '2026-01-03' ORDER BY day");
+            rows.next();
+            rows.updateString("status", "SENT");
+            rows.updateRow();
+            rows.refreshRow();
+            rows.next();
+            rows.deleteRow();
+            rows.moveToInsertRow();
+            rows.updateString("buyer", "U7");
+            rows.updateString("day", "2025-12-31");
+            rows.updateInt("nr", 70);
+            rows.updateString("status", "NEW");
+            rows.insertRow();
+        }
+        assertThat(client.run("SELECT gsi1pk FROM app WHERE pk = 'USER#u7' AND nr < 73 ORDER BY nr"))
+                .containsExactly("STATUS#NEW", "STATUS#SENT");
     }
 }

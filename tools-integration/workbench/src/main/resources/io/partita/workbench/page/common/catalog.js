@@ -111,7 +111,8 @@ export async function describe(listed, options = {}) {
       types,
     ),
   );
-  const key = found.primaryKeys.sort((a, b) => Number(a.KEY_SEQ) - Number(b.KEY_SEQ)).map((row) => row.COLUMN_NAME);
+  // The primary key of an entity view has no index to browse by.
+  const key = (isView ? [] : found.primaryKeys).sort((a, b) => Number(a.KEY_SEQ) - Number(b.KEY_SEQ)).map((row) => row.COLUMN_NAME);
   // The primary key comes first among the indexes, and another one may have its name.
   const others = Map.groupBy(found.indexes.slice(key.length), (row) => row.INDEX_NAME);
   const built = others.size > 0 ? await listing(`SHOW INDEXES FROM ${name}`, options) : [];
