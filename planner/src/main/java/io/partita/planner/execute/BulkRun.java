@@ -2,8 +2,8 @@ package io.partita.planner.execute;
 
 import io.partita.planner.execute.write.bulk.BulkTarget;
 import io.partita.planner.execute.write.bulk.DryRun;
-import io.partita.planner.execute.write.bulk.JobRun;
 import io.partita.planner.execute.write.bulk.JobTable;
+import io.partita.planner.execute.write.bulk.JobWriter;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 
@@ -11,7 +11,7 @@ import io.partita.planner.model.plan.WritePlan;
 record BulkRun(BulkTarget target) {
     Outcome execute(Plan.Bulk plan) {
         if (plan instanceof Plan.UndoingJob undo) {
-            return new Outcome.Count(new JobRun(undo.job(), target).undo(undo.rate()));
+            return new Outcome.Count(new JobWriter(undo.job(), target).undo(undo.rate()));
         } else if (plan instanceof Plan.DroppingJob drop) {
             new JobTable(drop.job(), target.context().store()).drop(drop.ifExists());
             return new Outcome.Done();
@@ -20,7 +20,7 @@ record BulkRun(BulkTarget target) {
         if (bulk.isDryRun()) {
             return new Outcome.Rows(DryRun.of(bulk, target));
         } else if (bulk.job() != null) {
-            return new Outcome.Count(new JobRun(bulk.job(), target).run(bulk));
+            return new Outcome.Count(new JobWriter(bulk.job(), target).run(bulk));
         }
         WritePlan write = bulk.writing().write();
         target.pace(bulk.rate());

@@ -1,13 +1,10 @@
 package io.partita.shell;
 
-import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.planner.model.error.QueryException;
-import io.partita.shell.pair.TableCopy;
-import io.partita.shell.pair.TableEnd;
+import io.partita.jdbc.pair.TableCopy;
+import io.partita.jdbc.pair.TableEnd;
 import io.partita.shell.session.DatabaseAddress;
-import io.partita.shell.transfer.ConflictRule;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code partita copy}. */
@@ -51,7 +49,7 @@ final class CopyTableCommand implements Callable<Integer> {
             paramLabel = "fail|skip|replace",
             description =
                     "What happens to an item whose key the target has. Without it, the table of the target has to be new or empty.")
-    private @Nullable ConflictRule conflict;
+    private TableCopy.@Nullable OnTakenKey conflict;
 
     @Mixin
     private DatabaseOptions database;
@@ -63,7 +61,9 @@ final class CopyTableCommand implements Callable<Integer> {
         try (TableEnd source = pair.source(database, readRate);
                 TableEnd target = pair.target(database, address, source)) {
             specification.commandLine().getOut().println(new TableCopy(source, target, conflict, database::note).run());
-        } catch (QueryException | StoreException failure) {
+        } catch (ParameterException mistake) {
+            throw mistake;
+        } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
         return ExitCode.OK;

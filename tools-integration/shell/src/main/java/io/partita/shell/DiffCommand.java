@@ -1,17 +1,16 @@
 package io.partita.shell;
 
-import io.partita.engine.api.error.StoreException;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.planner.model.error.QueryException;
-import io.partita.shell.pair.TableDiff;
-import io.partita.shell.pair.TableEnd;
+import io.partita.jdbc.pair.TableDiff;
+import io.partita.jdbc.pair.TableEnd;
 import java.sql.SQLException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code partita diff}. */
@@ -62,7 +61,9 @@ final class DiffCommand implements Callable<Integer> {
             return new TableDiff(source, target, specification.commandLine().getOut()).areEqual()
                     ? ExitCode.OK
                     : ExitCode.FAILED;
-        } catch (QueryException | StoreException failure) {
+        } catch (ParameterException mistake) {
+            throw mistake;
+        } catch (RuntimeException failure) {
             throw SqlErrors.of(failure);
         }
     }

@@ -1,7 +1,8 @@
 package io.partita.shell;
 
 import io.partita.jdbc.open.ConnectionProperty;
-import io.partita.shell.pair.TableEnd;
+import io.partita.jdbc.pair.TableEnd;
+import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ final class TablePair {
     /** Opens the target, whose table is called as that of the source unless --to names it. */
     TableEnd target(DatabaseOptions database, DatabaseAddress address, TableEnd from)
             throws ConnectionFailedException, SQLException {
-        return open(database, address, other == null ? from.table().name() : other);
+        return open(database, address, other == null ? from.storedName() : other);
     }
 
     String targetUrl() {
@@ -62,6 +63,21 @@ final class TablePair {
     private static TableEnd open(DatabaseOptions database, DatabaseAddress given, String name)
             throws ConnectionFailedException, SQLException {
         DatabaseAddress address = given.shared("pair");
-        return new TableEnd(database.open(address), address, name);
+        return new TableEnd(database.open(address), address.settings(), address.lease(), name, TablePair::shown);
+    }
+
+    private static TableEnd.ScanProgress shown(String title) {
+        Progress progress = Progress.onErrors(title);
+        return new TableEnd.ScanProgress() {
+            @Override
+            public void at(double fraction, long rows) {
+                progress.at(fraction, rows);
+            }
+
+            @Override
+            public void end(long rows) {
+                progress.end(rows);
+            }
+        };
     }
 }

@@ -270,7 +270,7 @@ abstract sealed class FromSource {
     }
 
     /** A query or a function: its columns are known. */
-    static sealed class OfColumns extends FromSource {
+    static non-sealed class OfColumns extends FromSource {
         private final List<ColumnDescription> columns;
         private final List<Integer> shown;
         private final @Nullable OpenStar star;

@@ -1,6 +1,6 @@
 /** Large writes that are tried first, or that go on after a stop and can be undone.
  *
- * <p>Start at {@link io.partita.planner.execute.write.bulk.JobRun}.
+ * <p>Start at {@link io.partita.planner.execute.write.bulk.JobWriter}.
  */
 @NullMarked
 package io.partita.planner.execute.write.bulk;

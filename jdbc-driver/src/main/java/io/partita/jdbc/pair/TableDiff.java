@@ -1,8 +1,8 @@
-package io.partita.shell.pair;
+package io.partita.jdbc.pair;
 
-import com.google.common.hash.Hashing;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.RowLayout;
 import io.partita.jdbc.error.Printable;
 import io.partita.planner.dump.StoredLiteral;
 import io.partita.planner.execute.query.memory.MemoryBound;
@@ -128,11 +128,7 @@ public final class TableDiff {
             Map<String, AttributeValue> digests = new TreeMap<>();
             row.forEach((name, value) -> {
                 if (Truth.isKnown(value) || !table.isSqlTable()) {
-                    digests.put(
-                            name,
-                            AttributeValue.of(Hashing.murmur3_128()
-                                    .hashUnencodedChars(StoredLiteral.of(value))
-                                    .asLong()));
+                    digests.put(name, AttributeValue.of(RowLayout.digest(StoredLiteral.of(value))));
                 }
             });
             AttributeValue text = AttributeValue.of((key.isEmpty() ? digests.keySet() : key)

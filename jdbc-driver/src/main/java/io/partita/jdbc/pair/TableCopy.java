@@ -1,15 +1,14 @@
-package io.partita.shell.pair;
+package io.partita.jdbc.pair;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.parser.syntax.TypeName;
+import io.partita.jdbc.statement.Quoting;
 import io.partita.planner.dump.DumpedPart;
 import io.partita.planner.dump.DumpedSchema;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.shell.transfer.ConflictRule;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -32,14 +31,21 @@ public final class TableCopy {
 
     private final TableEnd source;
     private final TableEnd target;
-    private final @Nullable ConflictRule conflict;
+    private final @Nullable OnTakenKey conflict;
     private final Consumer<String> notes;
     private long read;
     private long written;
     private long batchBytes;
 
+    /** What happens to an item whose key the target has. */
+    public enum OnTakenKey {
+        FAIL,
+        SKIP,
+        REPLACE
+    }
+
     /** Without a rule for conflicts, the target has to be new or empty. */
-    public TableCopy(TableEnd source, TableEnd target, @Nullable ConflictRule conflict, Consumer<String> notes) {
+    public TableCopy(TableEnd source, TableEnd target, @Nullable OnTakenKey conflict, Consumer<String> notes) {
         this.source = source;
         this.target = target;
         this.conflict = conflict;
@@ -120,7 +126,7 @@ public final class TableCopy {
     }
 
     private void copyRows() throws SQLException {
-        String clause = switch (Objects.requireNonNullElse(conflict, ConflictRule.FAIL)) {
+        String clause = switch (Objects.requireNonNullElse(conflict, OnTakenKey.FAIL)) {
             case FAIL -> "";
             case SKIP -> " ON CONFLICT DO NOTHING";
             case REPLACE -> " ON CONFLICT DO REPLACE";
@@ -129,7 +135,7 @@ public final class TableCopy {
                 target.table().rules().declarations().generated().keySet();
         try (PreparedStatement insert = target.connection()
                 .prepareStatement("INSERT /*+ STORED */ INTO "
-                        + TypeName.quoted(target.table().name()) + " VALUE [?]" + clause)) {
+                        + Quoting.identifier(target.table().name(), true) + " VALUE [?]" + clause)) {
             source.forEachRow("copying " + source.name(), row -> {
                 Map<String, AttributeValue> given = new LinkedHashMap<>(row);
                 given.keySet().removeAll(generated);

@@ -1,4 +1,4 @@
-package io.partita.shell.pair;
+package io.partita.jdbc.pair;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.PartitaConnection;
@@ -6,38 +6,51 @@ import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.result.EditedTable;
-import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
 import io.partita.planner.dump.DumpedRows;
 import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.session.SessionOptions;
-import io.partita.shell.progress.Progress;
-import io.partita.shell.session.DatabaseAddress;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.function.Function;
 
 /** A table of some name in one of two databases. It need not exist. Owns its connection. */
 public final class TableEnd implements AutoCloseable {
     private final PartitaConnection connection;
     private final StoreLease lease;
     private final ConnectionSettings settings;
-    private final Identifier name;
+    private final String name;
+    private final Function<String, ScanProgress> watching;
+
+    /** Hears how far a scan has come. */
+    public interface ScanProgress {
+        /** The fraction is negative if the size of the table is unknown. */
+        void at(double fraction, long rows);
+
+        void end(long rows);
+    }
 
     interface RowAction {
         void accept(Map<String, AttributeValue> row) throws SQLException;
     }
 
-    public TableEnd(Connection opened, DatabaseAddress address, String name) throws SQLException {
+    public TableEnd(
+            Connection opened,
+            ConnectionSettings settings,
+            StoreLease lease,
+            String name,
+            Function<String, ScanProgress> watching)
+            throws SQLException {
         this.connection = opened.unwrap(PartitaConnection.class);
-        this.settings = address.settings();
-        this.lease = address.lease();
-        this.name = new Identifier(name, false, Position.NONE);
+        this.settings = settings;
+        this.lease = lease;
+        this.name = name;
+        this.watching = watching;
         connection.setProperty(ConnectionProperty.DIALECT, "sql");
         // A paced read may last longer than any snapshot.
         connection.setProperty(ConnectionProperty.SNAPSHOT_AGE, "0");
@@ -56,15 +69,20 @@ public final class TableEnd implements AutoCloseable {
     }
 
     String name() {
-        return name.text();
+        return name;
     }
 
     boolean exists() {
-        return RelationLookup.find(name, catalog()) != null;
+        return RelationLookup.exists(name, catalog());
     }
 
-    public SqlTable table() {
-        return catalog().table(name);
+    SqlTable table() {
+        return RelationLookup.table(name, catalog());
+    }
+
+    /** The name in the letter case that the store has. */
+    public String storedName() {
+        return table().name();
     }
 
     void execute(String sql) throws SQLException {
@@ -81,7 +99,7 @@ public final class TableEnd implements AutoCloseable {
 
     /** Passes on every row as it is stored, with progress under a title. */
     void forEachRow(String title, RowAction action) throws SQLException {
-        Progress progress = Progress.onErrors(title);
+        ScanProgress progress = watching.apply(title);
         long total = table().description().size().items();
         long done = 0;
         try (Statement statement = connection.createStatement();

@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * One run of a job or of its undo. A job first stores all its changes, and then writes them batch by batch. The state moves on after each batch,
  * so a stop leaves one batch in doubt, whose items the next run compares with their old and new values. For one thread.
  */
-public final class JobRun {
+public final class JobWriter {
     private static final int BATCH_CHANGES = 500;
     private static final int SHOWN_CHARACTERS = 2_000;
 
@@ -45,7 +45,7 @@ public final class JobRun {
     private final RowLog log;
     private JobState state;
 
-    public JobRun(String job, BulkTarget target) {
+    public JobWriter(String job, BulkTarget target) {
         this.target = target;
         this.execution = target.context().execution();
         this.stored = new JobTable(job, target.context().store());
