@@ -173,8 +173,8 @@ public final class JobWriter {
                 writeNext(table, isInDoubt);
                 execution.report(new Execution.Progress(
                         isUndo() ? "items restored" : "items written",
-                        state.number(count),
-                        state.number(isUndo() ? Part.WRITTEN : Part.ITEMS)));
+                        state.number(count) - before,
+                        state.number(isUndo() ? Part.WRITTEN : Part.ITEMS) - before));
             }
             save(state.in(isUndo() ? Phase.UNDONE : Phase.DONE));
         } catch (QueryException | StoreException failure) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledJobTest {
     private static final int ITEMS = 100_000;
     private static final int KILLS = 3;
+    private static final int UPDATES_OF_RUN = ITEMS * 2 / (2 * KILLS + 1);
 
     private final AmazonImitation amazon = new AmazonImitation(table -> true, false);
     private final AtomicInteger updates = new AtomicInteger();
@@ -79,7 +80,7 @@ class KilledJobTest {
             return service.apply(request);
         }
         int count = updates.incrementAndGet();
-        if (count % (ITEMS * 2 / (2 * KILLS + 1)) == 0) {
+        if (count % UPDATES_OF_RUN == 0) {
             process.destroyForcibly();
         }
         if (count % 211 == 0) {
@@ -91,7 +92,8 @@ class KilledJobTest {
                             Item.of(Map.of("id", AttributeValue.of(id), "total", AttributeValue.of(-1))),
                             WriteOptions.DEFAULT));
         }
-        return count % 2_000 < 30 ? Answer.throttled() : service.apply(request);
+        // The driver slows down after each burst, so a run has one, towards its end.
+        return (count + 3_000) % UPDATES_OF_RUN < 30 ? Answer.throttled() : service.apply(request);
     }
 
     private static List<String> conflicts(Client client) throws SQLException {
