@@ -7,6 +7,7 @@ import io.partita.planner.compile.LiftedLiterals.Assumption;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
+import io.partita.planner.model.session.TemporaryView;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -40,7 +41,7 @@ final class PlanCache {
     private static <V> Cache<TextKey, V> bounded() {
         return Caffeine.newBuilder()
                 .maximumWeight(MOST_CHARACTERS)
-                .weigher((TextKey key, V value) -> key.text().length() + ENTRY_CHARACTERS)
+                .weigher((TextKey key, V value) -> key.characters() + ENTRY_CHARACTERS)
                 .executor(Runnable::run)
                 .build();
     }
@@ -53,7 +54,8 @@ final class PlanCache {
             ScanPolicy scanPolicy,
             double scanLimitUnits,
             boolean isCostFixed,
-            boolean isInUtc) {
+            boolean isInUtc,
+            List<TemporaryView> views) {
         static TextKey of(String text, SessionOptions options) {
             return new TextKey(
                     text,
@@ -63,14 +65,20 @@ final class PlanCache {
                     options.scanPolicy(),
                     options.scanLimitUnits(),
                     options.work().isCostFixed(),
-                    options.isInUtc());
+                    options.isInUtc(),
+                    options.temporaryViews());
+        }
+
+        /** A server decodes the temporary views for each session, so a key may be all that holds them. */
+        int characters() {
+            return text.length()
+                    + views.stream().mapToInt(view -> view.query().length()).sum();
         }
     }
 
     private record ShapeKey(TextKey shape, List<String> pinned) {
         int characters() {
-            return shape.text().length()
-                    + pinned.stream().mapToInt(String::length).sum();
+            return shape.characters() + pinned.stream().mapToInt(String::length).sum();
         }
     }
 
