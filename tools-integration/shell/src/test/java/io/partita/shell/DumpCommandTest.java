@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,6 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.dynamodb.model.AttributeValue;
-import software.amazon.awssdk.services.dynamodb.model.Tag;
 
 /** A dump loads into an empty database, which then behaves as its source does. */
 class DumpCommandTest {
@@ -100,6 +100,7 @@ class DumpCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void manyRowsLargeRowsAndEveryCharacterSurvive() throws Exception {
         run(
                 "sql",
@@ -206,7 +207,10 @@ class DumpCommandTest {
                     .tableDescription()
                     .tableArn();
             sdk.tagResource(request -> request.resourceArn(arn)
-                    .tags(Tag.builder().key("team").value("zoo").build()));
+                    .tags(software.amazon.awssdk.services.dynamodb.model.Tag.builder()
+                            .key("team")
+                            .value("zoo")
+                            .build()));
             String policy = """
                     {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": "*", "Action": "dynamodb:DeleteItem", "Resource": "%s"}]}""".formatted(arn);
             sdk.putResourcePolicy(request -> request.resourceArn(arn).policy(policy));

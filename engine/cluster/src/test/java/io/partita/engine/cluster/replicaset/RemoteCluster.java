@@ -92,13 +92,14 @@ final class RemoteCluster implements AutoCloseable {
     }
 
     private HostedReplicaSets hosted(int node) {
+        // A request may still be under way when its node is killed.
+        RaftGroup group = groups.group(node);
         return new HostedReplicaSets() {
             @Override
             public @Nullable ReplicaSet set(int id) {
                 if (id != LocalCluster.SET || !running.contains(node)) {
                     return null;
                 }
-                RaftGroup group = groups.group(node);
                 return new LocalReplicaSet(group, group::replica, IndexBacklog.IGNORED);
             }
 
@@ -106,7 +107,7 @@ final class RemoteCluster implements AutoCloseable {
             public long appliedIndex(int id) {
                 return id != LocalCluster.SET || !running.contains(node)
                         ? 0
-                        : groups.group(node).replica().appliedIndex();
+                        : group.replica().appliedIndex();
             }
 
             @Override
@@ -114,7 +115,7 @@ final class RemoteCluster implements AutoCloseable {
                 if (id != LocalCluster.SET || !running.contains(node)) {
                     return null;
                 }
-                HostAndPort leader = groups.group(node).membership().leader();
+                HostAndPort leader = group.membership().leader();
                 for (int i = 0; i < NODES; i++) {
                     if (groups.peer(i).equals(leader)) {
                         return address(i);

@@ -34,7 +34,7 @@ class MatrixTest {
             new Way(Store.SERVER, PREFIX),
             new Way(Store.SESSION, PREFIX));
     private static final boolean DUMPS_EACH_CELL = Boolean.getBoolean("matrix.dumps");
-    private static final int CI_TURNS = 11;
+    private static final int CI_TURNS = 13;
     private static final String ALL_BUT = "all but ";
     private static final String ROWS =
             "INSERT INTO $t (k, part, name, n) VALUES (1, 1, 'ann', 10), (2, 1, 'bob', 20), (3, 2, 'cy', 30)";

@@ -32,7 +32,7 @@ public final class ShardWriter {
         if (place.table().definition().settings().stream().isOn()
                 && change.before() != null
                 && ItemGenerations.isOutdated(conversions, change.before())) {
-            // A stream shows the conversion of an item before its next write. It is younger than the names of the key.
+            // A stream shows the conversion of an item before its next write, but no former names of its key.
             Item converted = place.table().current(change.before());
             if (conversions.hasKept(place.table().key(), ItemEncoding.generation(change.before()))) {
                 stage(
