@@ -2,8 +2,7 @@ package io.partita.planner.dump;
 
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
+import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -25,8 +24,7 @@ public record DumpedPart(Map<String, String> tables, Set<String> present) {
     public static DumpedPart of(List<String> names, SqlCatalog catalog) {
         return new DumpedPart(
                 names.stream()
-                        .map(name -> catalog.table(new Identifier(name, false, Position.NONE))
-                                .name())
+                        .map(name -> RelationLookup.table(name, catalog).name())
                         .distinct()
                         .collect(Collectors.toMap(name -> name, name -> name)),
                 Set.of());

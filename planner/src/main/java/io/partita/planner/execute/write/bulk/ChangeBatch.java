@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes one batch of a job, each change on condition that its item still has the old values. For one thread. */
 final class ChangeBatch {
-    /** An expression of DynamoDB has at most 4 KB. An item with more attributes to compare is read first. */
+    /** An expression of DynamoDB has at most 4 KB. */
     private static final int MOST_COMPARED = 100;
 
     private final SqlTable table;
@@ -72,9 +72,8 @@ final class ChangeBatch {
      * @throws QueryException if a write has failed for another reason than its item; others may have succeeded
      */
     void write(Map<Integer, ItemChange> changes, boolean mayBeDone) {
-        // No condition can see an attribute that was added, and a delete would lose it.
-        Predicate<ItemChange> isReadFirst = change ->
-                mayBeDone || change.after() == null || change.watched().size() > MOST_COMPARED;
+
+        Predicate<ItemChange> isReadFirst = change -> mayBeDone || exceedsCondition(change);
         stored.fetch(
                 table.name(),
                 table.definition().key(),
@@ -95,7 +94,13 @@ final class ChangeBatch {
             }
         });
         target.payForReads(stored);
-        open.forEach(this::send);
+        open.values().forEach(this::send);
+    }
+
+    /** Tests whether a conflict can escape the condition. No condition sees an added attribute, which a delete would lose. */
+    private static boolean exceedsCondition(ItemChange change) {
+        return change.after() == null
+                || (change.before() != null && change.watched().size() > MOST_COMPARED);
     }
 
     private PrimaryKey key(ItemChange change) {
@@ -121,16 +126,36 @@ final class ChangeBatch {
         return differing.isEmpty() ? null : "changed meanwhile: " + String.join(", ", differing);
     }
 
-    private void send(ItemChange.Kind kind, Map<Integer, ItemChange> changes) {
-        ItemStore store = target.rowByRow().apply(plan(kind, changes.values()));
-        Iterator<WriteOutcome> outcomes = new BulkWrites(target.context().on(store))
-                .attempt(changes.values().stream().map(this::request).toList())
-                .iterator();
+    private void send(Map<Integer, ItemChange> changes) {
+        Iterator<WriteOutcome> outcomes = attempt(changes.values()).iterator();
         changes.forEach((place, change) -> {
-            if (outcomes.next() instanceof WriteOutcome.Failed failed) {
-                conflicts.put(place, reason(change, failed.failure()));
+            WriteOutcome outcome = outcomes.next();
+            String conflict = outcome instanceof WriteOutcome.Failed failed
+                    ? reason(change, failed.failure())
+                    : takeBackIfOutdated(change, outcome.response().attributes());
+            if (conflict != null) {
+                conflicts.put(place, conflict);
             }
         });
+    }
+
+    /** Restores an item that another writer has changed between its read and its write, and returns that conflict. */
+    private @Nullable String takeBackIfOutdated(ItemChange change, @Nullable Item replaced) {
+        String conflict = replaced == null ? null : obstacle(change, replaced);
+        if (conflict == null) {
+            return null;
+        }
+        ItemChange back = change.restoring(replaced);
+        return !back.changed().isEmpty() && attempt(List.of(back)).get(0) instanceof WriteOutcome.Failed failed
+                ? conflict + "; it was written nevertheless, and not restored: " + reason(back, failed.failure())
+                : conflict;
+    }
+
+    /** Sends changes of one kind. */
+    private List<WriteOutcome> attempt(Collection<ItemChange> changes) {
+        ItemStore store = target.rowByRow().apply(plan(changes.iterator().next().kind(), changes));
+        return new BulkWrites(target.context().on(store))
+                .attempt(changes.stream().map(this::request).toList());
     }
 
     private static String reason(ItemChange change, StoreException refusal) {
@@ -183,7 +208,8 @@ final class ChangeBatch {
     }
 
     private WriteRequest request(ItemChange change) {
-        WriteOptions options = table.guard(new WriteOptions(condition(change), ReturnValues.NONE, true));
+        WriteOptions options = table.guard(new WriteOptions(
+                condition(change), exceedsCondition(change) ? ReturnValues.ALL_OLD : ReturnValues.NONE, true));
         return switch (change.kind()) {
             case DELETE -> new WriteRequest.Delete(table.name(), key(change), options);
             case INSERT -> new WriteRequest.Put(table.name(), table.rowRules().complete(change.row()), options);

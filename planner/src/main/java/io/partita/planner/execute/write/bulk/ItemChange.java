@@ -66,6 +66,18 @@ record ItemChange(@Nullable Item before, @Nullable Item after, Set<String> input
         return new ItemChange(after, before, Set.of());
     }
 
+    /** Returns the change that takes this one back, given the item that it has really replaced. */
+    ItemChange restoring(Item replaced) {
+        if (after == null) {
+            return new ItemChange(null, replaced, Set.of());
+        }
+        Set<String> written = changed();
+        Map<String, AttributeValue> attributes = new TreeMap<>(after.attributes());
+        attributes.keySet().removeAll(written);
+        attributes.putAll(part(replaced, written).attributes());
+        return new ItemChange(after, Item.of(attributes), Set.of());
+    }
+
     /** The change without the attributes that an update neither reads nor writes. */
     ItemChange reduced(SqlTable table) {
         Set<String> kept = watched();

@@ -1,7 +1,7 @@
 package io.partita.planner.execute.write.bulk;
 
 import com.google.common.collect.Lists;
-import com.google.common.hash.Hashing;
+import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.parser.syntax.ConstraintClause;
@@ -21,6 +21,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ValueJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -243,7 +244,7 @@ public final class JobWriter {
     }
 
     private static String digest(String text) {
-        return Hashing.sha256().hashString(text, StandardCharsets.UTF_8).toString();
+        return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void save(JobState next) {

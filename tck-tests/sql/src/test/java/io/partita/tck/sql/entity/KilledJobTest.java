@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -29,11 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledJobTest {
     private static final int ITEMS = 100_000;
     private static final int KILLS = 3;
+    private static final int RATE = 200;
     private static final int UPDATES_OF_RUN = ITEMS * 2 / (2 * KILLS + 1);
 
     private final AmazonImitation amazon = new AmazonImitation(table -> true, false);
     private final AtomicInteger updates = new AtomicInteger();
     private final Set<Long> overwritten = ConcurrentHashMap.newKeySet();
+    private final AtomicLong firstOfRun = new AtomicLong();
     private volatile @Nullable Process running;
 
     @Test
@@ -57,7 +60,8 @@ class KilledJobTest {
                                 "sql",
                                 amazon.url(),
                                 "-e",
-                                "UPDATE /*+ JOB(cents) RATE(units 5000) SCAN(allow) */ prices SET total = total * 100")
+                                "UPDATE /*+ JOB(cents) RATE(units " + RATE
+                                        + ") SCAN(allow) */ prices SET total = total * 100")
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
                         .start();
@@ -83,6 +87,7 @@ class KilledJobTest {
         if (count % UPDATES_OF_RUN == 0) {
             process.destroyForcibly();
         }
+        printRate(count % UPDATES_OF_RUN);
         if (count % 211 == 0) {
             long id = 1 + count * 7_919L % ITEMS;
             overwritten.add(id);
@@ -94,6 +99,17 @@ class KilledJobTest {
         }
         // The driver slows down after each burst, so a run has one, towards its end.
         return (count + 3_000) % UPDATES_OF_RUN < 30 ? Answer.throttled() : service.apply(request);
+    }
+
+    /** Prints the rate of each run before its throttling, and as a whole. */
+    private void printRate(int ofRun) {
+        if (ofRun == RATE) {
+            firstOfRun.set(System.nanoTime());
+        } else if (ofRun == UPDATES_OF_RUN / 3 || ofRun == UPDATES_OF_RUN - 1) {
+            System.out.printf(
+                    "%d updates at %.0f a second; the job allows %d%n",
+                    ofRun, (ofRun - RATE) * 1e9 / (System.nanoTime() - firstOfRun.get()), RATE);
+        }
     }
 
     private static List<String> conflicts(Client client) throws SQLException {

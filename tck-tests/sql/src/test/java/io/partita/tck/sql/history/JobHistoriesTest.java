@@ -17,10 +17,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -131,5 +135,28 @@ class JobHistoriesTest {
         client.prepare(List.of(statement));
         assertThat(client.execution().tally().consumed().writeUnits() / (nanos.get() / 1e9))
                 .isBetween(49.0, 51.0);
+    }
+
+    static Stream<Arguments> changesBeyondACondition() {
+        String wide = IntStream.range(0, 120)
+                .mapToObj(i -> "a" + i + " = 1")
+                .collect(Collectors.joining(", ", "UPDATE /*+ JOB(cents) */ prices SET ", ""));
+        return Stream.of(
+                Arguments.of("DELETE /*+ JOB(cents) */ FROM prices", "note"),
+                Arguments.of(wide, "a99"),
+                Arguments.of(wide + ", b = total", "total"));
+    }
+
+    @ParameterizedTest(name = "{1}")
+    @MethodSource("changesBeyondACondition")
+    void aWriteBetweenTheReadAndTheWriteOfAJobSurvives(String job, String attribute) {
+        String item = "SELECT total, note, a0, a99, b FROM prices WHERE id = 2";
+        AtomicReference<String> expected = new AtomicReference<>();
+        interrupted(job + " WHERE id = 2", 3, () -> {
+            client.prepare(List.of("UPDATE prices SET " + attribute + " = 77 WHERE id = 2"));
+            expected.set(client.run(item));
+        });
+        assertThat(client.run(item)).contains("77").isEqualTo(expected.get());
+        assertThat(client.run("SHOW JOB cents")).contains("changed meanwhile: " + attribute);
     }
 }
