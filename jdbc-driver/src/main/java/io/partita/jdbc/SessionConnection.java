@@ -74,6 +74,7 @@ final class SessionConnection extends TransactedConnection {
 
     private volatile ConnectionSettings settings;
     private volatile SessionOptions options;
+    private volatile @Nullable ZoneId zoneOfOptions;
 
     /** The values of SET on which only PostgreSQL's port acts. */
     private volatile Map<String, String> ofProtocol = Map.of();
@@ -146,8 +147,9 @@ final class SessionConnection extends TransactedConnection {
     /** The options for a statement that begins in this zone. The default zone of the JVM may have changed since the last one. */
     SessionOptions optionsIn(ZoneId zone) {
 
-        if (options.in(zone).isInUtc() != options.isInUtc()) {
+        if (!zone.equals(zoneOfOptions)) {
             options = options.in(zone);
+            zoneOfOptions = zone;
         }
         return options;
     }
@@ -413,6 +415,7 @@ final class SessionConnection extends TransactedConnection {
         }
         settings = changed;
         options = next;
+        zoneOfOptions = null;
         statementTimeout = TimeoutText.read(values.getOrDefault(Setting.STATEMENT_TIMEOUT, "0"));
         ofProtocol = Map.copyOf(others);
     }

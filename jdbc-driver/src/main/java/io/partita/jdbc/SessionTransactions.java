@@ -71,7 +71,7 @@ final class SessionTransactions {
     private volatile @Nullable SQLException failedCommit;
 
     /** Those of the last statement, by which a commit waits for capacity. */
-    private volatile SessionOptions options = SessionOptions.DEFAULT;
+    private SessionOptions options = SessionOptions.DEFAULT;
     /** Guarded by the lock: whether the connection was closed. */
     private boolean isClosed;
 
@@ -117,7 +117,9 @@ final class SessionTransactions {
         }
         // A definition that no longer binds must fail before it commits the transaction.
         Plan plan = query.lastPlan().defines() ? query.plan() : query.lastPlan();
-        if (plan instanceof Plan.Transacting step) {
+        if (plan instanceof Plan.Reading || plan instanceof Plan.Writing) {
+            return run(query, parameters, execution);
+        } else if (plan instanceof Plan.Transacting step) {
             execute(step, execution);
             warnOfRollback(execution);
             return new Outcome.Done();
@@ -144,6 +146,10 @@ final class SessionTransactions {
         } else if (plan.defines() && !draftsDefinitions()) {
             return define(query, parameters, execution, () -> session.execute(query, parameters, execution));
         }
+        return run(query, parameters, execution);
+    }
+
+    private Outcome run(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         settings.warnOfRollback(execution);
         return runner().execute(query, parameters, execution);
     }

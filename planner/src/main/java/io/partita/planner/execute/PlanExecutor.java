@@ -52,6 +52,7 @@ import io.partita.planner.execute.write.transaction.StatementRules;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.execute.write.transaction.Transactions;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableUpkeep;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -79,6 +80,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Executes plans on a store. Safe to share between threads. */
@@ -90,6 +92,8 @@ public final class PlanExecutor {
     private final StoredTexts definitions;
 
     private final Transactions transactions;
+    private final UnaryOperator<SqlTable> latest;
+    private final Consumer<String> doubts;
 
     /** The store through a cache, for queries with autocommit; or null. */
     private final @Nullable ItemStore cached;
@@ -113,6 +117,8 @@ public final class PlanExecutor {
         this.definitions = definitions;
         this.store = transactions.store();
         this.catalog = catalog;
+        this.latest = catalog::latest;
+        this.doubts = catalog.statistics()::doubt;
         this.workers = workers;
         this.clock = clock;
         this.transactions = transactions;
@@ -124,6 +130,8 @@ public final class PlanExecutor {
         this.definitions = other.definitions;
         this.store = store;
         this.catalog = other.catalog;
+        this.latest = other.latest;
+        this.doubts = other.doubts;
         this.workers = other.workers;
         this.clock = other.clock;
         this.transactions = other.transactions;
@@ -383,7 +391,7 @@ public final class PlanExecutor {
                 workers,
                 arguments,
                 execution,
-                new StatementScans(execution.options().scanLimitUnits(), catalog::latest, catalog.statistics()::doubt),
+                new StatementScans(execution.options().scanLimitUnits(), latest, doubts),
                 isOfWrite,
                 ReadState.CURRENT);
     }

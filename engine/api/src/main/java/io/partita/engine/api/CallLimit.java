@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * #stopped}.
  */
 public abstract class CallLimit {
-    /** Holds null between calls, so that a pooled thread keeps no class loader alive. */
-    private static final ThreadLocal<@Nullable CallLimit> CURRENT = new ThreadLocal<>();
+    /** A thread's cell is empty between calls, so that a pooled thread keeps no class loader alive. */
+    private static final ThreadLocal<AtomicReference<@Nullable CallLimit>> CURRENT =
+            ThreadLocal.withInitial(AtomicReference::new);
 
     private static final CallLimit NONE = new CallLimit() {
         @Override
@@ -37,7 +39,7 @@ public abstract class CallLimit {
 
     /** The limit of the calling thread. Outside of {@link #apply}, it never stops a call. */
     public static CallLimit current() {
-        return Objects.requireNonNullElse(CURRENT.get(), NONE);
+        return Objects.requireNonNullElse(CURRENT.get().getPlain(), NONE);
     }
 
     /**
@@ -52,12 +54,13 @@ public abstract class CallLimit {
 
     /** Makes calls in this thread under this limit, which replaces the current one meanwhile. */
     public final <T extends @Nullable Object, E extends Exception> T apply(Calls<T, E> calls) throws E {
-        CallLimit outer = CURRENT.get();
-        CURRENT.set(this);
+        AtomicReference<@Nullable CallLimit> cell = CURRENT.get();
+        CallLimit outer = cell.getPlain();
+        cell.setPlain(this);
         try {
             return calls.make();
         } finally {
-            CURRENT.set(outer);
+            cell.setPlain(outer);
         }
     }
 

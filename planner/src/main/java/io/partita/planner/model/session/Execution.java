@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.DoubleAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +30,7 @@ public final class Execution extends CallLimit {
     private final CallLimit outer = CallLimit.current();
     private final AtomicReference<Tally> tally = new AtomicReference<>(Tally.NOTHING);
     private final AtomicLong heldBytes = new AtomicLong();
-    private final DoubleAdder sampledUnits = new DoubleAdder();
+    private double sampledUnits;
     private final AtomicLong pinnedBytes = new AtomicLong();
     private final AtomicLong spilledBytes = new AtomicLong();
 
@@ -49,12 +48,12 @@ public final class Execution extends CallLimit {
     private volatile @Nullable AdvisoryLocks advisoryLocks;
     private @Nullable DrawnNumbers drawn;
     private @Nullable Set<Warning> warned;
-    private volatile @Nullable StatementClock clock;
+    private @Nullable StatementClock clock;
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private boolean isInDraft;
     private Set<String> lockedTables = Set.of();
-    private volatile @Nullable WritePace writePace;
+    private @Nullable WritePace writePace;
     private @Nullable NumberBlocks blocks;
     private Consumer<Progress> listener = progress -> {};
 
@@ -329,13 +328,17 @@ public final class Execution extends CallLimit {
         for (Execution execution = current() instanceof Execution own ? own : null;
                 execution != null;
                 execution = execution.parent) {
-            execution.sampledUnits.add(consumed.readUnits());
+            synchronized (execution.warnings) {
+                execution.sampledUnits += consumed.readUnits();
+            }
         }
     }
 
     /** The read units of the samples that this execution has caused. */
     public double sampledUnits() {
-        return sampledUnits.sum();
+        synchronized (warnings) {
+            return sampledUnits;
+        }
     }
 
     public Tally tally() {
@@ -454,6 +457,9 @@ public final class Execution extends CallLimit {
         }
 
         public Tally plus(Tally other) {
+            if (requests == 0 && equals(NOTHING)) {
+                return other;
+            }
             return new Tally(
                     consumed.plus(other.consumed),
                     requests + other.requests,

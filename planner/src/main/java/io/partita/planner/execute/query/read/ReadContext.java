@@ -54,7 +54,9 @@ public record ReadContext(
 
     /** The same in another state. */
     public ReadContext in(ReadState other) {
-        return new ReadContext(store, workers, arguments, execution, scans, isOfWrite, other);
+        return other.equals(state)
+                ? this
+                : new ReadContext(store, workers, arguments, execution, scans, isOfWrite, other);
     }
 
     /** The same for an optimistic attempt, whose scans count from the start. */
