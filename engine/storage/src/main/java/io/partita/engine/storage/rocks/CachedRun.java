@@ -4,8 +4,9 @@ import io.partita.engine.storage.key.KeyOrder;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
-/** All entries of a range of keys, as they have been since some change. Only {@link #usedAt} ever changes. */
+/** All entries of a range of keys, as they have been since some change. Only the record of its use ever changes. */
 final class CachedRun {
     /** What the arrays and the cache take for an entry and for a run, besides keys and values. */
     static final int ENTRY_OVERHEAD_BYTES = 28;
@@ -34,6 +35,9 @@ final class CachedRun {
 
     /** By the clock of the cache. */
     volatile long usedAt;
+
+    /** How many changes were applied since its last use. A lost update only misjudges whether the run is worth keeping. */
+    int unreadChanges;
 
     CachedRun(byte[] from, byte[] to, long since, List<byte[]> keys, List<byte[]> values) {
         this.from = from;
@@ -67,6 +71,43 @@ final class CachedRun {
             keyStarts[count + i] = first.keys.length + second.keyStarts[i];
         }
         this.bytes = first.bytes + second.bytes - OVERHEAD_BYTES - 2L * first.to.length;
+    }
+
+    /** A run after one change of a key in its range. A null value deletes the key. */
+    CachedRun(CachedRun before, byte[] key, byte @Nullable [] value, long change) {
+        int at = before.lowerBound(key);
+        int count = before.values.length;
+        int removed = at < count
+                        && Arrays.equals(
+                                before.keys, before.keyStarts[at], before.keyStarts[at + 1], key, 0, key.length)
+                ? 1
+                : 0;
+        int added = value == null ? 0 : 1;
+        int growth = added - removed;
+        this.from = before.from;
+        this.to = before.to;
+        this.since = change;
+        this.usedAt = before.usedAt;
+        this.unreadChanges = before.unreadChanges + 1;
+        this.values = Arrays.copyOf(before.values, count + growth);
+        System.arraycopy(before.values, at + removed, values, at + added, count - at - removed);
+        if (value != null) {
+            values[at] = value;
+        }
+        this.bytes = before.bytes
+                + (long) growth * (key.length + ENTRY_OVERHEAD_BYTES)
+                + (value == null ? 0 : value.length)
+                - (removed == 0 ? 0 : before.values[at].length);
+        this.keys = growth == 0 ? before.keys : Arrays.copyOf(before.keys, before.keys.length + growth * key.length);
+        this.keyStarts = growth == 0 ? before.keyStarts : Arrays.copyOf(before.keyStarts, count + growth + 1);
+        if (growth != 0) {
+            int rest = before.keyStarts[at + removed];
+            System.arraycopy(key, 0, keys, before.keyStarts[at], added * key.length);
+            System.arraycopy(before.keys, rest, keys, rest + growth * key.length, before.keys.length - rest);
+            for (int i = at + added; i < keyStarts.length; i++) {
+                keyStarts[i] = before.keyStarts[i - growth] + growth * key.length;
+            }
+        }
     }
 
     long bytes() {

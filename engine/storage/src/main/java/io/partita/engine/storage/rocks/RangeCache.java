@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The protocol: the changes of commits are numbered.
  *
  * <ol>
- *   <li>A commit removes the runs that its changes touch, and logs the changes, before it writes to the database.
+ *   <li>A commit logs its changes before it writes to the database. A run that a change touches is removed, or replaced by a changed
+ *       one with the number of that change.
  *   <li>A reader notes the number of the last change that was completely written, and then fixes its state.
  *   <li>It may leave a run if no later change in the log touches the run. The run then has that number.
  *   <li>It may use a run whose number is not above its own: the run has been the same from before its state until now.
@@ -30,6 +31,9 @@ final class RangeCache {
 
     /** A run is old when this many times the size of the cache were read since its last use. */
     private static final int OLD_AFTER_SIZES = 8;
+
+    /** Each change copies a part of its run. After so many without a reader, reading the run again is cheaper. */
+    private static final int MOST_UNREAD_CHANGES = 32;
 
     private final long maxBytes;
     /** By their first keys. They do not overlap. */
@@ -88,7 +92,11 @@ final class RangeCache {
         if (run.since > state) {
             return null;
         }
-        run.usedAt = clock.get();
+        long now = clock.get();
+        if (run.usedAt != now) {
+            run.usedAt = now;
+        }
+        run.unreadChanges = 0;
         return run;
     }
 
@@ -132,9 +140,12 @@ final class RangeCache {
 
     /** Offers a short run, which becomes one with its neighbours as long as they stay small. */
     synchronized void offerPiece(CachedRun piece) {
-        if (!takes(piece)) {
-            return;
+        if (takes(piece)) {
+            addJoined(piece);
         }
+    }
+
+    private void addJoined(CachedRun piece) {
         CachedRun run = piece;
         CachedRun before = byEnd.get(new RowKey(run.from));
         if (before != null && mayJoin(before, run)) {
@@ -162,6 +173,10 @@ final class RangeCache {
 
     private synchronized void add(CachedRun run) {
         run.usedAt = clock.get();
+        put(run);
+    }
+
+    private synchronized void put(CachedRun run) {
         runs.put(run.from, run);
         byFirstKey.put(new RowKey(run.from), run);
         byEnd.put(new RowKey(run.to), run);
@@ -189,14 +204,15 @@ final class RangeCache {
                         : to.length == 0 || KeyOrder.compare(to, run.from) > 0);
     }
 
-    /** Removes what a batch is about to change. */
+    /** Applies a batch that is about to be written. No reader uses a changed run before {@link #end}. */
     synchronized void begin(WriteBatch batch) {
         for (WriteBatch.Change change : batch.changes()) {
-            change(change.key(), change.kind() == WriteBatch.Kind.DELETE_RANGE ? change.operand() : null);
+            boolean isRange = change.kind() == WriteBatch.Kind.DELETE_RANGE;
+            change(change.key(), isRange ? change.operand() : null, isRange ? null : change.operand());
         }
     }
 
-    private void change(byte[] from, byte @Nullable [] to) {
+    private void change(byte[] from, byte @Nullable [] to, byte @Nullable [] value) {
         int at = (int) (logged++ % LOGGED_CHANGES);
         changedFrom[at] = from;
         changedTo[at] = to;
@@ -205,12 +221,31 @@ final class RangeCache {
         }
         Map.Entry<byte[], CachedRun> before = runs.floorEntry(from);
         if (before != null && touches(from, to, before.getValue())) {
-            remove(before.getValue());
+            CachedRun run = before.getValue();
+            if (to == null && run.unreadChanges < MOST_UNREAD_CHANGES) {
+                replace(run, new CachedRun(run, from, value, logged));
+            } else {
+                remove(run);
+            }
         }
         if (to != null) {
             runs.tailMap(from).values().stream()
                     .takeWhile(run -> touches(from, to, run))
                     .forEach(this::remove);
+        }
+    }
+
+    /** An emptied run joins its neighbours, so that one run spans all the tombstones at the head of a queue. */
+    private synchronized void replace(CachedRun run, CachedRun changed) {
+        if (changed.bytes() > Math.max(run.bytes(), 2 * CachedEntries.RUN_BYTES)
+                || bytes + changed.bytes() - run.bytes() > maxBytes) {
+            remove(run);
+        } else if (changed.values.length == 0) {
+            remove(run);
+            addJoined(changed);
+        } else {
+            bytes -= run.bytes();
+            put(changed);
         }
     }
 
@@ -221,14 +256,14 @@ final class RangeCache {
         bytes -= run.bytes();
     }
 
-    /** The database has the batch, or will never get it. */
+    /** The database has the batch. */
     synchronized void end() {
         written = logged;
     }
 
     /** Forgets everything, and refuses the runs of all walks that have begun. */
     synchronized void clear() {
-        change(new byte[0], new byte[0]);
+        change(new byte[0], new byte[0], null);
         end();
     }
 }
