@@ -41,6 +41,14 @@ public interface OrderedStore extends OrderedReads, AutoCloseable {
     /** Durably marks the store as one that earlier releases refuse. The caller does so before it first stores such data. */
     default void raiseFormat(Format format) {}
 
+    /** Sets room aside on the device from now on. The caller then commits only what makes room while the store {@link #isFull}. */
+    default void keepReserve() {}
+
+    /** Whether the device has no room, or only that of the reserve. */
+    default boolean isFull() {
+        return false;
+    }
+
     /** About how many bytes a range takes; cheap, and not exact. */
     long approximateBytes(byte[] from, byte[] to);
 

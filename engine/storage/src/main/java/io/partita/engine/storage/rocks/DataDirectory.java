@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.storage.OrderedStore;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * FORMAT   what this is and its version, two lines of text; replaced when an older version is opened for writing
  * LOCK     locked while the store is open; holds the process id of who holds it
+ * RESERVE  zeros that make room on a full device; see DiskReserve
  * data/    the files of RocksDB
  * </pre>
  */
@@ -270,19 +273,19 @@ final class DataDirectory implements AutoCloseable {
         return DirectoryLock.lockFile(path, data().resolve(LOCK), false);
     }
 
-    /** Whether the device has room for as much as a recovery may write: what lies in logs, and some more. */
-    boolean hasRoomToRecover() {
-        try (Stream<Path> files = Files.list(data())) {
-            long logs = 0;
-            for (Path file : (Iterable<Path>) files::iterator) {
-                if (file.toString().endsWith(".log")) {
-                    logs += Files.size(file);
-                }
-            }
-            return Files.getFileStore(data()).getUsableSpace() > logs + (1 << 20);
-        } catch (IOException e) {
-            throw RocksFailure.ofFiles(path, e);
-        }
+    /** Whether the device has room for some bytes, and for as much as a recovery may write: what lies in logs, and some more. */
+    boolean hasRoomToRecover(long more) {
+        return hasRoom(dataBytes(".log") + (1 << 20) + more);
+    }
+
+    boolean hasRoom(long bytes) {
+        return data().toFile().getUsableSpace() >= bytes;
+    }
+
+    /** Adds up RocksDB's files whose names have a suffix. A file that disappears meanwhile counts as empty. */
+    long dataBytes(String suffix) {
+        File[] files = data().toFile().listFiles((parent, name) -> name.endsWith(suffix));
+        return files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
     }
 
     /**

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
@@ -25,10 +26,13 @@ import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
+import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.RocksObject;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteOptions;
@@ -65,11 +69,15 @@ final class RocksDatabase implements AutoCloseable {
     private final org.rocksdb.WriteBatch changes;
     private final Deque<RocksObject> owned;
     private final LogPadding padding;
+    private final DiskReserve reserve;
+    private final SpaceReclaimer reclaimer;
 
     /** Opening has put all that was there into synced files. */
     private boolean isAllDurable = true;
 
-    private RocksDatabase(RocksDB database, Path data, Deque<RocksObject> owned) {
+    private RocksDatabase(RocksDB database, Path data, DiskReserve reserve, Deque<RocksObject> owned) {
+        this.reserve = reserve;
+        this.reclaimer = new SpaceReclaimer(database, () -> reserve.fit(0));
         this.padding = new LogPadding(data);
         this.database = database;
         this.owned = owned;
@@ -85,14 +93,16 @@ final class RocksDatabase implements AutoCloseable {
      *
      * @throws StoreException CORRUPTION if something that was acknowledged is missing in the log
      */
-    static RocksDatabase open(DataDirectory directory, StoreBudget budget) throws RocksDBException {
+    static RocksDatabase open(DataDirectory directory, DiskReserve reserve, StoreBudget budget)
+            throws RocksDBException {
 
         LogRepair.run(directory);
         Deque<RocksObject> owned = new ArrayDeque<>();
         try {
             // Compactions would rewrite the linked files of a working copy into the temporary directory.
             Options options = options(budget, owned).setDisableAutoCompactions(directory.isReadOnly());
-            return new RocksDatabase(RocksDB.open(options, directory.data().toString()), directory.data(), owned);
+            return new RocksDatabase(
+                    RocksDB.open(options, directory.data().toString()), directory.data(), reserve, owned);
         } catch (RocksDBException | RuntimeException e) {
             owned.forEach(RocksObject::close);
             throw e;
@@ -182,6 +192,7 @@ final class RocksDatabase implements AutoCloseable {
         writeWhenFilesKeepUp(sync ? synced : unsynced);
         isAllDurable = sync;
         padding.written(changes.getDataSize(), sync);
+        reserve.written(changes.getDataSize());
         changes.clear();
     }
 
@@ -199,6 +210,7 @@ final class RocksDatabase implements AutoCloseable {
             byte @Nullable [] operand = change.operand();
             if (operand == null) {
                 changes.delete(change.key());
+                reclaimer.deleted(change.key());
             } else if (change.kind() == WriteBatch.Kind.PUT) {
                 changes.put(change.key(), operand);
                 boolean isLast = lastPut == null || Arrays.compareUnsigned(change.key(), lastPut) > 0;
@@ -207,6 +219,7 @@ final class RocksDatabase implements AutoCloseable {
                 byte[] end = operand.length == 0 ? behindAll(lastPut) : operand;
                 if (Arrays.compareUnsigned(change.key(), end) < 0) {
                     changes.deleteRange(change.key(), end);
+                    reclaimer.deleted(change.key(), end);
                 }
             }
         }
@@ -240,6 +253,16 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    static long approximateBytes(RocksDB database, byte[] from, byte[] to) {
+        try (Slice start = new Slice(from);
+                Slice limit = new Slice(to)) {
+            return database.getApproximateSizes(
+                            List.of(new Range(start, limit)),
+                            SizeApproximationFlag.INCLUDE_FILES,
+                            SizeApproximationFlag.INCLUDE_MEMTABLES)[0];
+        }
+    }
+
     /** A key behind all that are in the database, and behind one that is about to be. */
     private byte[] behindAll(byte @Nullable [] key) throws RocksDBException {
         byte[] last = key == null ? new byte[0] : key;
@@ -255,6 +278,7 @@ final class RocksDatabase implements AutoCloseable {
 
     @Override
     public void close() {
+        reclaimer.close();
         database.close();
         owned.forEach(RocksObject::close);
     }

@@ -15,11 +15,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SizeApproximationFlag;
-import org.rocksdb.Slice;
 
 /**
  * A store in a directory, over RocksDB, with caches on the heap in front of {@link #get} and {@link #cachedRange}. A commit is one
@@ -51,6 +48,7 @@ public final class RocksStore implements UnloggedStore {
     private final ShortRanges shortRanges;
 
     private final OpenWalks walks;
+    private final DiskReserve reserve;
 
     /** The snapshot that states share until the next commit, or null. The store counts as one of its users. */
     private final AtomicReference<@Nullable RocksSnapshot> latest = new AtomicReference<>();
@@ -61,8 +59,8 @@ public final class RocksStore implements UnloggedStore {
     /** Null when the store is closed, or could not be opened anew. */
     private @Nullable RocksDatabase database;
 
-    /** Why a commit failed, until the store is good again; only for the committing thread. */
-    private @Nullable StoreException failure;
+    /** Why a commit failed, until the store is good again. */
+    private volatile @Nullable StoreException failure;
 
     private boolean closed;
 
@@ -70,6 +68,7 @@ public final class RocksStore implements UnloggedStore {
         this.directory = directory;
         this.logged = directory.kind() == StoreKind.LOGGED;
         this.budget = budget;
+        this.reserve = new DiskReserve(directory);
         this.rows = new RowCache(budget.rowCacheBytes());
         this.ranges = new RangeCache(budget.rangeCacheBytes());
         this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4));
@@ -114,8 +113,11 @@ public final class RocksStore implements UnloggedStore {
     }
 
     private void openDatabase() {
+        if (!directory.hasRoomToRecover(0)) {
+            reserve.spend();
+        }
         try {
-            database = RocksDatabase.open(directory, budget);
+            database = RocksDatabase.open(directory, reserve, budget);
         } catch (RocksDBException e) {
             throw RocksFailure.ofRead(directory.path(), e);
         }
@@ -236,14 +238,19 @@ public final class RocksStore implements UnloggedStore {
         if (Arrays.compareUnsigned(from, end) >= 0) {
             return 0;
         }
-        try (Slice start = new Slice(from);
-                Slice limit = new Slice(end)) {
-            long[] sizes = read(database -> database.getApproximateSizes(
-                    List.of(new Range(start, limit)),
-                    SizeApproximationFlag.INCLUDE_FILES,
-                    SizeApproximationFlag.INCLUDE_MEMTABLES));
-            return sizes[0];
-        }
+        return read(database -> RocksDatabase.approximateBytes(database, from, end));
+    }
+
+    @Override
+    public void keepReserve() {
+        reserve.keep();
+    }
+
+    @Override
+    public boolean isFull() {
+        StoreException cause = failure;
+        return reserve.isSpent()
+                || (cause != null && cause.code() == ErrorCode.STORAGE_FULL && !directory.hasRoomToRecover(0));
     }
 
     @Override
@@ -280,6 +287,10 @@ public final class RocksStore implements UnloggedStore {
             write(batch, sync);
             written = true;
         } finally {
+            if (!written) {
+                shortRanges.cache().clear();
+                ranges.clear();
+            }
             ranges.end();
             rows.end(batch, written ? cached : Set.of());
         }
@@ -295,6 +306,9 @@ public final class RocksStore implements UnloggedStore {
             }
         } catch (RocksDBException e) {
             failure = RocksFailure.ofCommit(directory.path(), e);
+            if (failure.code() == ErrorCode.STORAGE_FULL) {
+                reserve.spend();
+            }
             throw failure;
         } finally {
             lifecycle.unlockRead(hold);
@@ -303,7 +317,7 @@ public final class RocksStore implements UnloggedStore {
 
     private void recover(StoreException cause) {
         boolean hopeless = cause.code() == ErrorCode.CORRUPTION
-                || (cause.code() == ErrorCode.STORAGE_FULL && !directory.hasRoomToRecover());
+                || (cause.code() == ErrorCode.STORAGE_FULL && !directory.hasRoomToRecover(0));
         if (hopeless) {
             throw repeated(cause);
         }

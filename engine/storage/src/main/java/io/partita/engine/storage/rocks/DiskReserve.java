@@ -1,0 +1,103 @@
+package io.partita.engine.storage.rocks;
+
+import io.partita.engine.api.file.OwnerAccess;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A file of zeros that grows with a store, and is given up when the device is full. That leaves room to recover the store and to drop a table.
+ * An empty file means that the reserve is spent. Safe for any number of threads.
+ */
+final class DiskReserve {
+    /** Enough to put two write buffers into files, and to compact them. */
+    private static final long MOST_BYTES = 96 << 20;
+
+    /** A smaller store has no reserve, because dropping its tables would free little. */
+    private static final long LEAST_BYTES = 16 << 20;
+
+    private static final int STEP_BYTES = 1 << 20;
+
+    private final DataDirectory directory;
+    private final Path file;
+    private volatile boolean isKept;
+    private volatile boolean isSpent;
+    private long writtenBytes;
+
+    DiskReserve(DataDirectory directory) {
+        this.directory = directory;
+        this.file = directory.path().resolve("RESERVE");
+        this.isSpent = !directory.isReadOnly() && Files.exists(file) && size() == 0;
+    }
+
+    void keep() {
+        isKept = true;
+    }
+
+    private long size() {
+        return file.toFile().length();
+    }
+
+    /** Even the least reserve takes a whole log, which goes on growing on a full device into the space that RocksDB has allocated for it. */
+    private long wanted() {
+        long stored = directory.dataBytes("");
+        return stored < LEAST_BYTES ? 0 : Math.min(MOST_BYTES, 3 * stored);
+    }
+
+    /** Lets the reserve catch up in steps, so that no commit waits long. For the committing thread. */
+    void written(long bytes) {
+        writtenBytes += bytes;
+        if (isKept && writtenBytes >= STEP_BYTES) {
+            fit(LEAST_BYTES);
+            writtenBytes = 0;
+        }
+    }
+
+    /** Follows the size of the store, but grows by at most so many bytes. */
+    synchronized void fit(long growth) {
+        if (isKept && !isSpent && (growth == 0 || size() < MOST_BYTES) && directory.hasRoom(2 * growth)) {
+            resize(Math.min(wanted(), size() + growth));
+        }
+    }
+
+    synchronized void spend() {
+        if (!directory.isReadOnly() && size() > 0) {
+            isSpent = true;
+            resize(0);
+        }
+    }
+
+    /** Returns whether it is spent, after an attempt to set it aside again. */
+    boolean isSpent() {
+        return isSpent && !restore();
+    }
+
+    private synchronized boolean restore() {
+        if (isSpent && directory.hasRoomToRecover(wanted())) {
+            isSpent = false;
+            resize(wanted());
+        }
+        return !isSpent;
+    }
+
+    private void resize(long bytes) {
+        try {
+            if (bytes == 0 && !isSpent) {
+                Files.deleteIfExists(file);
+                return;
+            }
+            try (RandomAccessFile zeros = new RandomAccessFile(file.toFile(), "rw")) {
+                byte[] step = new byte[STEP_BYTES / 16];
+                zeros.setLength(Math.min(bytes, zeros.length()));
+                zeros.seek(zeros.length());
+                while (zeros.getFilePointer() < bytes) {
+                    zeros.write(step);
+                }
+            }
+            OwnerAccess.closeFiles(directory.path());
+        } catch (IOException failure) {
+            // A smaller reserve still helps, and the next commit reports a full or broken device.
+        }
+    }
+}

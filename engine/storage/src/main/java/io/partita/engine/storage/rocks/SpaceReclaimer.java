@@ -1,0 +1,160 @@
+package io.partita.engine.storage.rocks;
+
+import io.partita.engine.storage.key.KeyOrder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.Range;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
+
+/**
+ * Compacts what was deleted. RocksDB alone does that only when further writes fill its levels, so deleted rows would keep their space, and
+ * every walk would step over them. The committing thread reports deletes, and a thread of this class does the work.
+ */
+final class SpaceReclaimer implements AutoCloseable {
+    /** The deletes of one statement come in several batches, and should share a compaction. */
+    private static final Duration DELAY = Duration.ofSeconds(2);
+
+    /** A space and the id of a keyspace. */
+    private static final int PREFIX_BYTES = 5;
+
+    private static final long LEAST_BYTES = 4 << 20;
+    private static final long LEAST_DELETES = 50_000;
+
+    /** A keyspace is compacted when one in so many of its entries is a tombstone. */
+    private static final int TOMBSTONE_SHARE = 4;
+
+    /** A compaction for single deletes is followed by so many times as long a rest. */
+    private static final int REST = 20;
+
+    private final RocksDB database;
+    private final Runnable afterCompaction;
+    private final ScheduledThreadPoolExecutor thread;
+    private final CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false);
+    private final Map<RowKey, Long> deletes = new ConcurrentHashMap<>();
+    private final Queue<byte[][]> ranges = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private long restsUntil = System.nanoTime();
+
+    SpaceReclaimer(RocksDB database, Runnable afterCompaction) {
+        this.database = database;
+        this.afterCompaction = afterCompaction;
+        this.thread = new ScheduledThreadPoolExecutor(
+                1,
+                task -> {
+                    Thread own = new Thread(task, "partita-reclaimer");
+                    own.setDaemon(true);
+                    return own;
+                },
+                new ThreadPoolExecutor.DiscardPolicy());
+        thread.setKeepAliveTime(1, TimeUnit.MINUTES);
+        thread.allowCoreThreadTimeOut(true);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    void deleted(byte[] key) {
+        deletes.merge(new RowKey(Arrays.copyOf(key, PREFIX_BYTES)), 1L, Long::sum);
+        wake();
+    }
+
+    void deleted(byte[] from, byte[] to) {
+        ranges.add(new byte[][] {from, to});
+        wake();
+    }
+
+    private void wake() {
+        if (!isScheduled.get() && isScheduled.compareAndSet(false, true)) {
+            Future<?> unused = thread.schedule(this::reclaim, DELAY.toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void reclaim() {
+        isScheduled.set(false);
+        try {
+            for (byte[][] range = ranges.poll(); range != null; range = ranges.poll()) {
+                if (RocksDatabase.approximateBytes(database, range[0], range[1]) >= LEAST_BYTES) {
+                    compact(range[0], range[1]);
+                }
+            }
+            for (RowKey prefix : deletes.keySet()) {
+                compactIfSparse(prefix);
+            }
+        } catch (RocksDBException stopped) {
+            // The store is closing, or its next commit reports the failure of the device.
+        }
+    }
+
+    private void compactIfSparse(RowKey prefix) throws RocksDBException {
+        byte[] from = prefix.bytes();
+        byte[] to = Arrays.copyOf(from, PREFIX_BYTES + 2 * Long.BYTES);
+        Arrays.fill(to, PREFIX_BYTES, to.length, (byte) 0xff);
+        long tombstones = deletes.get(prefix);
+        long began = System.nanoTime();
+        if (began - restsUntil < 0) {
+            wake();
+        } else if ((tombstones >= LEAST_DELETES || RocksDatabase.approximateBytes(database, from, to) >= LEAST_BYTES)
+                && TOMBSTONE_SHARE * tombstones >= entries(from, to)) {
+            deletes.remove(prefix);
+            compact(from, to);
+            restsUntil = began + (1 + REST) * (System.nanoTime() - began);
+        }
+    }
+
+    /** Estimates the versions and tombstones in a range, by the average entry of the files that overlap it. */
+    private double entries(byte[] from, byte[] to) {
+        try (Slice start = new Slice(from);
+                Slice limit = new Slice(to)) {
+            Range range = new Range(start, limit);
+            double entries = 0;
+            long bytes = 1;
+            for (LiveFileMetaData file : database.getLiveFilesMetaData()) {
+                if (KeyOrder.compare(file.smallestKey(), to) < 0 && KeyOrder.compare(file.largestKey(), from) >= 0) {
+                    entries += (double) file.numEntries();
+                    bytes += file.size();
+                }
+            }
+            return database.getApproximateMemTableStats(range).count
+                    + entries
+                            / bytes
+                            * database.getApproximateSizes(List.of(range), SizeApproximationFlag.INCLUDE_FILES)[0];
+        }
+    }
+
+    private void compact(byte[] from, byte[] to) throws RocksDBException {
+        database.compactRange(database.getDefaultColumnFamily(), from, to, options);
+        afterCompaction.run();
+    }
+
+    /** Cancels a running compaction, and returns when the database is no longer used. */
+    @Override
+    public void close() {
+        options.setCanceled(true);
+        thread.shutdown();
+        boolean isInterrupted = false;
+        while (!thread.isTerminated()) {
+            try {
+                boolean unused = thread.awaitTermination(1, TimeUnit.MINUTES);
+            } catch (InterruptedException interruption) {
+                isInterrupted = true;
+            }
+        }
+        options.close();
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
