@@ -26,6 +26,8 @@ enum BenchmarkSection {
     YCSB,
     APPLICATION,
     PGBENCH,
+    SYSBENCH,
+    LOAD,
     CLUSTER,
     READS,
     LOOKUPS,
@@ -87,6 +89,8 @@ enum BenchmarkSection {
             case APPLICATION ->
                 ServerComparison.runInSessions(settings, report, directory.resolve("application"), new Shop(report));
             case PGBENCH -> new PgbenchRates(settings, report, directory).run();
+            case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
+            case LOAD -> new LoadAndReports(report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
             case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));

@@ -1,0 +1,63 @@
+package io.partita.tck.benchmark;
+
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.Pgbench;
+import io.partita.tck.fixtures.PostgreSqlServer;
+import io.partita.tck.fixtures.ServingProcess;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/** The scripts of {@code sysbench} against a durable server of Partita and one of PostgreSQL, in alternating rounds. */
+record SysbenchRates(Settings settings, Report report, Path directory) {
+    private static final List<String> SCRIPTS =
+            List.of("oltp_point_select", "oltp_read_only", "oltp_write_only", "oltp_read_write");
+    private static final int WARM_UP_SECONDS = 45;
+    private static final int ROUND_SECONDS = 4;
+
+    void run() throws Exception {
+        int port = FreePorts.one();
+        int rows = 2 * settings.rows();
+        List<String> options = List.of("--threads=8", "--table-size=" + rows);
+        try (ServingProcess server = PgbenchRates.startServer(directory, port);
+                PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
+            server.awaitReady();
+            Sysbench ours = new Sysbench(Pgbench.at(port).environment(), directory, options);
+            Sysbench theirs = new Sysbench(peer.environment(), directory, options);
+            ours.run(SCRIPTS.get(0), "prepare");
+            theirs.run(SCRIPTS.get(0), "prepare");
+            report.heading("sysbench, " + rows + " rows, 8 threads");
+            report.line(
+                    "  %-18s %12s %12s %6s %18s", "per second", "Partita", "PostgreSQL", "ratio", "their p99 in ms");
+            for (String script : SCRIPTS) {
+                compare(script, ours, theirs);
+            }
+        }
+    }
+
+    private void compare(String script, Sysbench ours, Sysbench theirs) throws Exception {
+        ours.measure(script, WARM_UP_SECONDS);
+        theirs.measure(script, ROUND_SECONDS);
+        List<Sysbench.Pace> our = new ArrayList<>();
+        List<Sysbench.Pace> their = new ArrayList<>();
+        for (int round = 0; round < settings.rounds(); round++) {
+            our.add(ours.measure(script, ROUND_SECONDS));
+            their.add(theirs.measure(script, ROUND_SECONDS));
+        }
+        double rate = median(our, Sysbench.Pace::rate);
+        double other = median(their, Sysbench.Pace::rate);
+        report.line(
+                "  %-18s %,12.0f %,12.0f %6.2f %9.1f %8.1f",
+                script,
+                rate,
+                other,
+                rate / other,
+                median(our, Sysbench.Pace::slowMillis),
+                median(their, Sysbench.Pace::slowMillis));
+    }
+
+    private static double median(List<Sysbench.Pace> rounds, Function<Sysbench.Pace, Double> figure) {
+        return Series.median(rounds.stream().map(figure).toList());
+    }
+}
