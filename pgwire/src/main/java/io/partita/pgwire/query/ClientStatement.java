@@ -104,7 +104,8 @@ final class ClientStatement {
     /** The planner's statement under the current settings, or null if there is none. */
     @Nullable
     PreparedQuery query() {
-        if (query != null && !query.source().options().equals(session.settings().options())) {
+        if (query != null
+                && !Objects.equals(query.source().options(), session.settings().options())) {
             query = session.prepare(query.source().text());
         }
         if (query != null) {

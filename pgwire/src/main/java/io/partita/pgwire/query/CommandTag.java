@@ -3,8 +3,11 @@ package io.partita.pgwire.query;
 import io.partita.parser.script.ScriptReader;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The words with which PostgreSQL reports a finished statement. Clients read the count of rows from them. */
@@ -13,7 +16,20 @@ record CommandTag(String words, boolean hasCount) {
     private static final Set<String> BEFORE_OBJECT =
             Set.of("OR", "REPLACE", "UNIQUE", "UNLOGGED", "GLOBAL", "LOCAL", "RECURSIVE", "TEMP", "TEMPORARY");
 
+    private static final int USUAL_LENGTH = 7;
+    private static final Map<String, CommandTag> USUAL = Stream.of(
+                    "SELECT ", "INSERT ", "UPDATE ", "DELETE ", "BEGIN", "COMMIT")
+            .collect(Collectors.toUnmodifiableMap(start -> start, CommandTag::read));
+
     static CommandTag of(String statement) {
+        // A statement with a cached plan would otherwise pay for the lexer.
+        CommandTag usual = USUAL.get(statement
+                .substring(0, Math.min(statement.length(), USUAL_LENGTH))
+                .toUpperCase(Locale.ROOT));
+        return usual == null ? read(statement) : usual;
+    }
+
+    private static CommandTag read(String statement) {
         ScriptReader words = new ScriptReader(statement);
         String verb = words.nextWord();
         if (verb.equals("WITH")) {

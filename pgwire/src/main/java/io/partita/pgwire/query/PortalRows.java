@@ -65,12 +65,13 @@ final class PortalRows implements AutoCloseable {
     /** Keeps to an earlier description. The columns of {@code *} depend on the items of a document table, so they are found by name. */
     void keepTo(List<ResultField> promised) {
         fields = promised;
+        if (hasLabelsOf(promised)) {
+            return;
+        }
         List<String> labels =
                 cursor.columns().stream().map(ColumnDescription::label).toList();
         List<String> expected = promised.stream().map(ResultField::label).toList();
-        if (labels.equals(expected)) {
-            return;
-        }
+
         // A name that occurs twice stands for its columns in their order.
         List<@Nullable String> left = new ArrayList<>(labels);
         columns = new int[expected.size()];
@@ -86,6 +87,15 @@ final class PortalRows implements AutoCloseable {
                     Execution.Warning.HIDDEN_ATTRIBUTE,
                     "the prepared statement has no columns for the attributes " + left + "; select them by name"));
         }
+    }
+
+    private boolean hasLabelsOf(List<ResultField> promised) {
+        List<ColumnDescription> own = cursor.columns();
+        boolean areSame = own.size() == promised.size();
+        for (int i = 0; areSame && i < own.size(); i++) {
+            areSame = own.get(i).label().equals(promised.get(i).label());
+        }
+        return areSame;
     }
 
     List<ResultField> fields() {

@@ -8,17 +8,41 @@ import io.partita.pgwire.value.ResultField;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the fields of results. A plan describes its columns with the same list each time, so recent lists are remembered. */
+/** Finds the fields of results. A plan describes its columns with the same objects each time, so recent ones are remembered. */
 final class ResultShapes {
-    private static final int MOST_LISTS = 64;
+    private static final int MOST_LISTS = 128;
 
     private final DescribedTypes types;
-    private final IdentityHashMap<List<ColumnDescription>, List<ResultField>> recent = new IdentityHashMap<>();
+    private final Map<SameColumns, List<ResultField>> recent = new HashMap<>();
     private final IdentityHashMap<Plan, List<ColumnDescription>> recentPlans = new IdentityHashMap<>();
+
+    /** Compares columns by identity, because an equal column of a later plan may have another declaration. */
+    private record SameColumns(List<ColumnDescription> columns) {
+        @Override
+        @SuppressWarnings("ReferenceEquality")
+        public boolean equals(@Nullable Object other) {
+            if (!(other instanceof SameColumns that) || that.columns.size() != columns.size()) {
+                return false;
+            }
+            for (int i = 0; i < columns.size(); i++) {
+                if (columns.get(i) != that.columns.get(i)) {
+                    return false;
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public int hashCode() {
+            return columns.isEmpty() ? 0 : System.identityHashCode(columns.get(0));
+        }
+    }
 
     ResultShapes(DescribedTypes types) {
         this.types = types;
@@ -32,7 +56,7 @@ final class ResultShapes {
             recent.clear();
         }
         return recent.computeIfAbsent(
-                columns,
+                new SameColumns(columns),
                 absent -> columns.stream()
                         .map(column -> ResultField.of(column, types))
                         .toList());

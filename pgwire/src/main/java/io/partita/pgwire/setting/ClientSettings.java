@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class ClientSettings {
     /** The options of the next statement. */
     public SessionOptions options() {
         SessionOptions now = connection.options();
-        if (!now.equals(asked)) {
+        if (!Objects.equals(now, asked)) {
             asked = now;
             granted = costs.applyTo(grant.apply(now));
         }

@@ -9,7 +9,10 @@ import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ public final class KeptRules {
     private final TableRules stored;
     private final Supplier<RowRules> binding;
     private volatile @Nullable RowRules bound;
+    private final Map<Object, Object> derived = new ConcurrentHashMap<>();
 
     /** Why this connection cannot keep the rules, or null if it can. */
     private final @Nullable String obstacle;
@@ -75,6 +79,19 @@ public final class KeptRules {
     @Nullable
     Entity entity() {
         return entity;
+    }
+
+    /** Returns what statements derive from these rules again and again. It is computed anew only if the last value does not fit. */
+    @SuppressWarnings("unchecked") // Each key has values of one type.
+    public <T> T derived(Object key, Predicate<T> fits, Supplier<T> computing) {
+        T value = (T) derived.get(key);
+        if (value == null || !fits.test(value)) {
+            value = computing.get();
+            if (isDecoded()) {
+                derived.put(key, value);
+            }
+        }
+        return value;
     }
 
     TableRules stored() {

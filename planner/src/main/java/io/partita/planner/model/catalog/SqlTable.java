@@ -99,7 +99,7 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
 
     /** The columns of its primary key, in their order; none if it has no primary key. */
     public List<String> primaryKey() {
-        return TableKeys.primaryKey(definition(), rules());
+        return kept.derived(definition().key(), any -> true, () -> TableKeys.primaryKey(definition(), rules()));
     }
 
     /** The unique constraints whose rows a query can find by their guards. A restored table has none until these are rebuilt. */

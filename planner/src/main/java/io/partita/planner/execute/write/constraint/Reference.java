@@ -55,7 +55,16 @@ public record Reference(
      *
      * @throws QueryException INVALID_DEFINITION if the parent no longer has what the foreign key refers to
      */
+    @SuppressWarnings("ReferenceEquality") // A table that was described again is another object.
     public static Reference of(SqlTable child, ForeignKey key, SqlTable parent) {
+        return child.kept()
+                .derived(
+                        key.name(),
+                        known -> known.child == child && known.key == key && known.parent == parent,
+                        () -> resolve(child, key, parent));
+    }
+
+    private static Reference resolve(SqlTable child, ForeignKey key, SqlTable parent) {
         TableConstraint.Unique guard = null;
         boolean isByKey = !parent.primaryKey().isEmpty() && key.referenced().containsAll(parent.primaryKey());
         if (!isByKey) {
@@ -102,6 +111,9 @@ public record Reference(
     /** Whether two rows of the parent have equal values in the referenced columns. */
     boolean areEqual(Item one, @Nullable Item other, Arguments arguments) {
         List<@Nullable AttributeValue> values = referenced.known(other);
+        if (values != null && times.isEmpty()) {
+            return values.equals(referenced.known(one));
+        }
         return values != null
                 && valuesOfParent(one, arguments).contains(values)
                 && times.areEqual(one, other, arguments);
@@ -139,7 +151,10 @@ public record Reference(
 
     /** The item to read first for the parent of a row: the parent itself, or its guard. Null if no parent can have the values. */
     public @Nullable ItemId firstRead(Item row) {
-        Item wanted = asParent(row);
+        return firstReadOf(asParent(row));
+    }
+
+    private @Nullable ItemId firstReadOf(Item wanted) {
         if (guard != null) {
             return Guards.of(parent)
                     .guard(
@@ -171,7 +186,7 @@ public record Reference(
     /** The parent of a row that refers to one, or null if it is missing. */
     public @Nullable Item findParent(Item row, Function<ItemId, @Nullable Item> reader, Arguments arguments) {
         for (Item spelling : times.spellings(asParent(row), arguments)) {
-            ItemId first = firstRead(asChild(spelling));
+            ItemId first = firstReadOf(spelling);
             Item found = first == null ? null : reader.apply(first);
             if (found != null && guard != null) {
                 found = reader.apply(new ItemId(parent.name(), Guards.row(found)));

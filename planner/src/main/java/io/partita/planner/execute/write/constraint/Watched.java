@@ -37,6 +37,13 @@ final class Watched {
 
     /** The sets of columns that each count together. */
     private static Stream<Set<String>> groups(SqlTable table) {
+        return table
+                .kept()
+                .derived(Watched.class, any -> true, () -> findGroups(table).toList())
+                .stream();
+    }
+
+    private static Stream<Set<String>> findGroups(SqlTable table) {
         RowRules rules = table.rowRules();
         return Stream.of(
                         Stream.ofNullable(table.entity())

@@ -2,7 +2,6 @@ package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.query.memory.HeapSize;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -125,10 +124,5 @@ record TrackedItem(
             return onlyWrite.writtenBytes();
         }
         return Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
-    }
-
-    /** An estimate of the heap that both versions take. */
-    long heapBytes() {
-        return (before == null ? 0 : HeapSize.of(before)) + (after == null ? sizeBytes() : HeapSize.of(after));
     }
 }

@@ -2,7 +2,9 @@ package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.planner.execute.query.memory.HeapSize;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,7 +45,29 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
     }
 
     /** @param number of the item in the order in which the transaction has met its items */
-    record Entry(TrackedItem item, int number) {}
+    record Entry(TrackedItem item, int number, long heapOfBefore, long heapOfAfter) {
+        /** Measuring a version walks all its values, so each is measured once. */
+        @SuppressWarnings("ReferenceEquality")
+        static Entry of(TrackedItem item, int number, @Nullable Entry old) {
+            Item before = item.before();
+            Item after = item.after();
+            long heapOfBefore = before == null
+                    ? 0
+                    : old != null && old.item.before() == before ? old.heapOfBefore : HeapSize.of(before);
+            if (after == null || after == before) {
+                return new Entry(item, number, heapOfBefore, after == null ? item.sizeBytes() : heapOfBefore);
+            }
+            return new Entry(
+                    item,
+                    number,
+                    heapOfBefore,
+                    old != null && old.item.after() == after ? old.heapOfAfter : HeapSize.of(after));
+        }
+
+        long heapBytes() {
+            return heapOfBefore + heapOfAfter;
+        }
+    }
 
     private static int compare(Place left, Place right) {
         int order = compareNames(left.table(), right.table());
@@ -92,9 +116,10 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
         Entry old = places.get(place);
         Requirement required =
                 old == null || item.required() != null ? null : old.item().required();
-        Entry entry = new Entry(
+        Entry entry = Entry.of(
                 required == null ? item : item.requiring(required, old.item().schemaVersion()),
-                old == null ? size : old.number());
+                old == null ? size : old.number(),
+                old);
         PSortedMap<Place, Entry> next = places.plus(place, entry);
         for (String attribute : indexed) {
             Place from = old == null ? null : inIndex(old.item(), attribute);
@@ -102,12 +127,12 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
             next = from == null ? next : next.minus(from);
             next = to == null ? next : next.plus(to, entry);
         }
-        long replaced = old == null ? 0 : old.item().heapBytes();
+        long replaced = old == null ? 0 : old.heapBytes();
         return new TrackedItems(
                 next,
                 old == null ? size + 1 : size,
                 bytes + item.sizeBytes() - (old == null ? 0 : old.item().sizeBytes()),
-                heapBytes + item.heapBytes() - replaced,
+                heapBytes + entry.heapBytes() - replaced,
                 replacedBytes + replaced);
     }
 

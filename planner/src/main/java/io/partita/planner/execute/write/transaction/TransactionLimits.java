@@ -4,6 +4,7 @@ import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.ConditionLimits;
+import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
@@ -91,10 +92,18 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
     }
 
     /** Whether its condition is certainly small, so that it need not be built before the commit. */
-    private static boolean isNarrow(TrackedItem item) {
-        return item.required() == null
-                && !item.seen().all()
-                && item.seen().names().size() + width(item.before()) + width(item.after()) <= FEW_ATTRIBUTES;
+    private boolean isNarrow(TrackedItem item) {
+        Condition required = item.required() == null ? null : item.required().condition();
+        int declared =
+                item.seen().all() ? tables.used(item.id().table()).columns().size() : 0;
+        return declared
+                        + item.seen().names().size()
+                        + width(item.before())
+                        + width(item.after())
+                        + (required == null
+                                ? 0
+                                : NamedAttributes.paths(required).size())
+                <= FEW_ATTRIBUTES;
     }
 
     private static int width(@Nullable Item item) {
