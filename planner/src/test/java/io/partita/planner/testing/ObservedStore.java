@@ -3,6 +3,8 @@ package io.partita.planner.testing;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -64,6 +66,12 @@ public final class ObservedStore extends ForwardingStore {
     private void note(Object request) {
         requests.add(request);
         before.accept(request);
+    }
+
+    @Override
+    public LockAnswer lock(LockRequest request) {
+        before.accept(request);
+        return super.lock(request);
     }
 
     @Override

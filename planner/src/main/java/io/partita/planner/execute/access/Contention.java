@@ -47,6 +47,11 @@ public final class Contention {
         spend(time);
     }
 
+    /** Waits for another reason than a rival, so the time-out does not come nearer. */
+    public void pauseUncounted(Duration time) {
+        pause.inSteps(time, execution);
+    }
+
     /** Counts the time of a failed attempt towards the time-out. */
     public void spend(Duration time) {
         waited = waited.plus(time.abs());

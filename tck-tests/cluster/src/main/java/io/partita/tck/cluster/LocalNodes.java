@@ -91,7 +91,7 @@ public final class LocalNodes implements AutoCloseable {
         return List.copyOf(addresses.values()).subList(0, founders);
     }
 
-    static String name(int node) {
+    public static String name(int node) {
         return "node-" + node;
     }
 
@@ -222,7 +222,7 @@ public final class LocalNodes implements AutoCloseable {
         List.copyOf(nodes.keySet()).forEach(this::stop);
     }
 
-    static void awaitThat(String what, BooleanSupplier condition) {
+    public static void awaitThat(String what, BooleanSupplier condition) {
         boolean unused = await(what, () -> condition.getAsBoolean() ? true : null);
     }
 

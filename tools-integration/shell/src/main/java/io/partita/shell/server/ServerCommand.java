@@ -7,6 +7,7 @@ import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.partitions.embedded.EmbeddedOptions;
 import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,6 +36,8 @@ public final class ServerCommand extends EngineCommand {
     @ArgGroup(multiplicity = "1", order = -1)
     private StorageChoice place = new StorageChoice();
 
+    private volatile BooleanSupplier isFull = () -> false;
+
     /** One of the two. */
     private static final class StorageChoice {
         @Option(names = "--data", paramLabel = "DIR", description = "The data directory, created if missing.")
@@ -46,11 +49,21 @@ public final class ServerCommand extends EngineCommand {
 
     @Override
     BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
-        return EmbeddedItemStoreProvider.open(
+        BackedUpStore store = EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
                         : new StoreLocation.Directory(place.data),
                 EmbeddedOptions.DEFAULT.withArchive(archive).withCapacity(capacity));
+        isFull = store.engine().host()::isFull;
+        return store;
+    }
+
+    @Override
+    @Nullable
+    String obstacle() {
+        return isFull.getAsBoolean()
+                ? "the device of " + place.data + " is full; free some room, or drop or truncate a table"
+                : null;
     }
 
     @Override

@@ -13,13 +13,39 @@ import org.jspecify.annotations.Nullable;
  * A lock in one mode. An owner may hold several modes of the same row or table.
  *
  * @param key of a row, which need not exist; null for the table itself
+ * @param item the id that a <em>kept</em> lock of a row would have in the table of locks, and null for other locks. A kept lock outlasts a
+ *     change of leader, and excludes the clients that lock with items
  */
-public record Lock(String table, @Nullable PrimaryKey key, LockMode mode) {
+public record Lock(
+        String table,
+        @Nullable PrimaryKey key,
+        LockMode mode,
+        @Nullable String item) {
     private static final String PARTITION = "p";
     private static final String SORT = "s";
 
+    /** Precedes the mode of a kept lock. Release 0.4.0 refuses it as an unknown mode. */
+    private static final String KEPT = "KEPT";
+
+    public Lock(String table, @Nullable PrimaryKey key, LockMode mode) {
+        this(table, key, mode, null);
+    }
+
+    public boolean isKept() {
+        return item != null;
+    }
+
+    /** Compares with another owner's lock of the same row. Two kept locks conflict as their items would. */
+    public boolean conflictsWith(Lock other) {
+        return (isKept() && other.isKept()) ? !(mode.isWeak() && other.mode.isWeak()) : mode.conflictsWith(other.mode);
+    }
+
     void write(ByteWriter writer) {
         writer.writeString(table);
+        if (item != null) {
+            writer.writeString(KEPT);
+            writer.writeString(item);
+        }
         writer.writeString(mode.name());
         writer.writeBytes(ItemEncoding.encode(
                 key == null
@@ -32,9 +58,11 @@ public record Lock(String table, @Nullable PrimaryKey key, LockMode mode) {
 
     static Lock read(ByteReader reader) {
         String table = reader.readString();
-        LockMode mode = LockRequest.constant(LockMode.class, reader);
+        String word = reader.readString();
+        String item = word.equals(KEPT) ? reader.readString() : null;
+        LockMode mode = LockRequest.constant(LockMode.class, item == null ? word : reader.readString(), reader);
         Item key = ItemEncoding.decode(reader.readBytes());
         AttributeValue partition = key.get(PARTITION);
-        return new Lock(table, partition == null ? null : new PrimaryKey(partition, key.get(SORT)), mode);
+        return new Lock(table, partition == null ? null : new PrimaryKey(partition, key.get(SORT)), mode, item);
     }
 }

@@ -21,7 +21,11 @@ public record LockAnswer(int held, Obstacle obstacle, List<Integer> homes, List<
         /** The owner is the one victim of a cycle, and has to end its locks. */
         DEADLOCK,
         /** The memory for locks is used up. */
-        FULL
+        FULL,
+        /** A kept lock cannot be decided yet, because its leader or its home has just changed. */
+        RECOVERING,
+        /** The owner has its locks, but the item of a kept one exists, and may have holders too. */
+        ITEM
     }
 
     /** One owner waits for a lock that another one holds. */

@@ -15,6 +15,9 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
     /** How long the locks of a silent owner last. */
     public static final Duration LEASE = Duration.ofSeconds(10);
 
+    /** How long a new leader grants kept locks only to those who reclaim them. */
+    public static final Duration GRACE = Duration.ofSeconds(2);
+
     /** The longest wait of one request. */
     public static final Duration WAIT = Duration.ofMillis(100);
 
@@ -34,7 +37,12 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         INSIST,
         /** Counts the first locks that the owner still holds. */
         CHECK,
+        /** As CHECK, for kept locks. In its grace period, a new leader grants them again. */
+        RECLAIM,
+        /** Asks whether a kept lock has the item of this lock, and conflicts with it. Only nodes may ask. */
+        FIND,
         RELEASE,
+        /** Counts the kept locks of the owner. */
         RENEW,
         /** Releases all locks of the owner. */
         END,
@@ -46,7 +54,7 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         }
 
         public boolean takes() {
-            return this == TRY || queues();
+            return this == TRY || this == RECLAIM || queues();
         }
     }
 
@@ -95,8 +103,12 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
     }
 
     static <E extends Enum<E>> E constant(Class<E> type, ByteReader reader) {
+        return constant(type, reader.readString(), reader);
+    }
+
+    static <E extends Enum<E>> E constant(Class<E> type, String name, ByteReader reader) {
         try {
-            return Enum.valueOf(type, reader.readString());
+            return Enum.valueOf(type, name);
         } catch (IllegalArgumentException unknown) {
             throw reader.corrupt("it has an unknown " + type.getSimpleName());
         }

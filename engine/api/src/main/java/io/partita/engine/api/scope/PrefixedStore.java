@@ -154,7 +154,7 @@ public final class PrefixedStore implements ItemStore {
         return store.lock(request.with(
                 request.step(),
                 request.locks().stream()
-                        .map(lock -> new Lock(prefix.stored(lock.table()), lock.key(), lock.mode()))
+                        .map(lock -> new Lock(prefix.stored(lock.table()), lock.key(), lock.mode(), lock.item()))
                         .toList()));
     }
 

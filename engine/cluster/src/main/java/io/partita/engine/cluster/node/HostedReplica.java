@@ -18,6 +18,8 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
+import io.partita.engine.partitions.lock.LockQueues;
+import io.partita.engine.partitions.lock.Tenure;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -50,6 +52,7 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
     private final MarkedGroup marks;
     private final LongSupplier stamps;
     private final HeldViews views;
+    private final LockQueues locks;
     private final ScheduledExecutorService background;
     private final ScheduledExecutorService sending;
     private final IndexMaintenance indexes;
@@ -86,6 +89,10 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
         this.waiting = scheduler;
         this.marks = new MarkedGroup(
                 new WitnessedGroup(writes, this, () -> parts.sets().remote(id), scheduler), this, stamps);
+        this.locks = new LockQueues(
+                nanoTime,
+                () -> new Tenure(
+                        id, group.leadingTerm(), parts.metadata().state().tokenHomes()));
         this.set = new LocalReplicaSet(
                 marks,
                 group::readable,
@@ -93,7 +100,8 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
                 new DemandMeter(nanoTime, parts.environment().random().samples()),
                 new Participants(parts.sets(), other -> parts.metadata().state().isRetired(other)),
                 views,
-                new WriteOrder(marks, writes));
+                new WriteOrder(marks, writes),
+                locks);
         this.moves = new OutgoingMoves(
                 new MoveSource(id, group::replica, group::readBarrier, parts.sets()),
                 parts.changes()::accept,
@@ -135,6 +143,7 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
     void tend() {
         group.tend();
         views.expire();
+        locks.followTenure();
         long now = stamps.getAsLong();
         if (group.isLeader() && now - group.replica().time() > IDLE_MICROS) {
             try {

@@ -24,6 +24,11 @@ public interface BackupHost {
     /** Whether no other process has the database open. */
     boolean isAlone();
 
+    /** Whether the device of a store in one process has no room for new rows. */
+    default boolean isFull() {
+        return false;
+    }
+
     /** Reports a failure of work that will be tried again. */
     void report(String name, RuntimeException failure);
 }

@@ -16,6 +16,7 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.DemandMeter;
@@ -105,7 +106,10 @@ public final class EmbeddedStore implements CatalogChanges {
         this.group = new StampingGroup(
                 new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer),
                 () -> TimedNames.micros(clock.instant()));
-        this.callers = readOnly ? new ReadOnlyGroup(group) : group;
+        this.callers = readOnly ? new ReadOnlyGroup(group) : new ReserveGuard(group, ordered, replica::catalog);
+        if (!readOnly) {
+            ordered.keepReserve();
+        }
         ReplicaSet unhindered = new LocalReplicaSet(group, () -> replica, IndexBacklog.IGNORED);
         this.maintenance = new IndexMaintenance(
                 new IndexSource(SET, () -> replica, id -> unhindered),
@@ -122,7 +126,15 @@ public final class EmbeddedStore implements CatalogChanges {
         this.upkeep = readOnly ? List.of() : upkeep(unhindered, options, clock);
         IntUnaryOperator chance = bound -> ThreadLocalRandom.current().nextInt(bound);
         DemandMeter meter = options.capacity().throttles() ? new DemandMeter(nanoTime, chance) : null;
-        this.set = new LocalReplicaSet(callers, () -> replica, maintenance, meter, participants, views, null);
+        this.set = new LocalReplicaSet(
+                callers,
+                () -> replica,
+                maintenance,
+                meter,
+                participants,
+                views,
+                null,
+                new LockQueues(System::nanoTime));
         CatalogSource published = new PublishedTables(new OwnCatalog(replica));
         TableControl tables = new TableControl(published, this, id -> set, clock, options.partitionsPerTable());
         this.metering = new BackgroundLoop(background, () -> meter(!readOnly), failure -> TENDING);
@@ -272,7 +284,11 @@ public final class EmbeddedStore implements CatalogChanges {
                 routers,
                 () -> List.of(SET),
                 options.partitionsPerTable(),
-                new LoneHost(clock, () -> RandomIds.RANDOM.nextLong(), !(parts.callers instanceof ReadOnlyGroup)));
+                new LoneHost(
+                        clock,
+                        () -> RandomIds.RANDOM.nextLong(),
+                        !(parts.callers instanceof ReadOnlyGroup),
+                        parts.ordered::isFull));
         BackedUpStore store = new BackedUpStore(
                 new SampledStore(
                         new CapacityStore(routers.apply(new PublishedTables(engine.catalog())), parts.capacity),

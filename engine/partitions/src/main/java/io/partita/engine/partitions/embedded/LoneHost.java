@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** The process of an embedded store, as its backups see it. */
@@ -16,9 +17,11 @@ final class LoneHost implements BackupHost {
     private final InstantSource clock;
     private final LongSupplier random;
     private final boolean mayWrite;
+    private final BooleanSupplier isFull;
     private final Map<String, String> complaints = new ConcurrentHashMap<>();
 
-    LoneHost(InstantSource clock, LongSupplier random, boolean mayWrite) {
+    LoneHost(InstantSource clock, LongSupplier random, boolean mayWrite, BooleanSupplier isFull) {
+        this.isFull = isFull;
         this.clock = clock;
         this.random = random;
         this.mayWrite = mayWrite;
@@ -57,6 +60,11 @@ final class LoneHost implements BackupHost {
     @Override
     public boolean isAlone() {
         return true;
+    }
+
+    @Override
+    public boolean isFull() {
+        return isFull.getAsBoolean();
     }
 
     /** Logs a failure once while it repeats. */

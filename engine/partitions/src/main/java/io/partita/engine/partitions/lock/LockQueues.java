@@ -7,6 +7,7 @@ import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
+import io.partita.engine.partitions.metadata.TokenHomes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one replica set, with their holders and waiters. Safe for any number of threads. */
@@ -33,6 +35,12 @@ public final class LockQueues {
     /** The holders and waiters of each row or table, in the order of their arrival. */
     private final Map<Target, List<Place>> queues = new HashMap<>();
 
+    /** The places of kept locks, by their items. */
+    private final Map<String, List<Place>> kept = new HashMap<>();
+
+    private final Supplier<Tenure> tenures;
+    private Tenure tenure;
+    private long graceEnd;
     private long bytes;
     private long sweptAt;
 
@@ -51,6 +59,7 @@ public final class LockQueues {
 
         long bytes;
         long heardAt;
+        int keptPlaces;
 
         Owner(String id) {
             this.id = id;
@@ -78,7 +87,7 @@ public final class LockQueues {
         }
 
         boolean conflictsWith(Place other) {
-            return owner != other.owner && lock.mode().conflictsWith(other.lock.mode());
+            return owner != other.owner && lock.conflictsWith(other.lock);
         }
 
         void grant() {
@@ -90,9 +99,41 @@ public final class LockQueues {
         }
     }
 
+    /** The queues of a store in one process. */
     public LockQueues(LongSupplier nanoTime) {
+        this(nanoTime, () -> Tenure.ALONE, Tenure.ALONE);
+    }
+
+    /** The queues of a replica in a cluster, which has not led yet. */
+    public LockQueues(LongSupplier nanoTime, Supplier<Tenure> tenures) {
+        this(nanoTime, tenures, new Tenure(0, 0, TokenHomes.INITIAL));
+    }
+
+    private LockQueues(LongSupplier nanoTime, Supplier<Tenure> tenures, Tenure first) {
         this.nanoTime = nanoTime;
+        this.tenures = tenures;
+        this.tenure = first;
         this.sweptAt = nanoTime.getAsLong();
+        this.graceEnd = sweptAt;
+    }
+
+    /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks since, so they go. */
+    public synchronized void followTenure() {
+        Tenure now = tenures.get();
+        if (!now.continues(tenure)) {
+            tenure = now;
+            graceEnd = nanoTime.getAsLong() + LockRequest.GRACE.toNanos();
+            // The waiters leave first, so that none of them gets its turn.
+            kept.values().stream()
+                    .flatMap(List::stream)
+                    .sorted(Comparator.comparing(Place::isHeld))
+                    .toList()
+                    .forEach(this::leave);
+        }
+    }
+
+    private boolean isInGrace() {
+        return nanoTime.getAsLong() - graceEnd < 0;
     }
 
     /** Only the step AWAIT blocks. */
@@ -116,6 +157,7 @@ public final class LockQueues {
     }
 
     private LockAnswer atOnce(LockRequest request) {
+        followTenure();
         Owner owner = owners.computeIfAbsent(request.owner(), Owner::new);
         owner.heardAt = nanoTime.getAsLong();
         expire(owner.heardAt);
@@ -124,7 +166,15 @@ public final class LockQueues {
             case CHECK -> check(owner, request.locks());
             case RELEASE -> release(owner, request.locks());
             case END -> end(owner);
-            case RENEW -> LockAnswer.of(0, Obstacle.NONE);
+            case RECLAIM -> reclaim(owner, request.locks());
+            case FIND -> LockAnswer.of(0, find(request.locks().get(0)));
+            case RENEW ->
+                LockAnswer.of(
+                        owner.keptPlaces
+                                - (owner.awaited != null && owner.awaited.lock.isKept() && !owner.awaited.isHeld()
+                                        ? 1
+                                        : 0),
+                        Obstacle.NONE);
             case WAITS -> new LockAnswer(0, Obstacle.NONE, List.of(), waits());
         };
         if (owner.places.isEmpty()) {
@@ -150,6 +200,9 @@ public final class LockQueues {
         int held = 0;
         for (Lock lock : request.locks()) {
             Place known = owner.places.get(lock);
+            if (known == null && lock.isKept() && (isInGrace() || !tenure.covers(lock))) {
+                return LockAnswer.of(held, Obstacle.RECOVERING);
+            }
             Place place = known == null ? join(owner, lock) : known;
             if (place == null) {
                 return LockAnswer.of(held, Obstacle.FULL);
@@ -165,6 +218,43 @@ public final class LockQueues {
             held++;
         }
         return LockAnswer.of(held, Obstacle.NONE);
+    }
+
+    /** The lock of a write that was granted meanwhile stays beside a reclaimed one. If that write commits, the holder fails at its own commit. */
+    private LockAnswer reclaim(Owner owner, List<Lock> locks) {
+        int held = 0;
+        for (Lock lock : locks) {
+            if (!lock.isKept() || !tenure.covers(lock)) {
+                return LockAnswer.of(held, Obstacle.RECOVERING);
+            }
+            Place place = owner.places.get(lock);
+            if (place == null && isInGrace() && !isKeptAgainst(lock, owner)) {
+                place = join(owner, lock);
+                if (place != null) {
+                    place.grant();
+                }
+            }
+            if (place == null || !place.isHeld()) {
+                return LockAnswer.of(held, Obstacle.TAKEN);
+            }
+            held++;
+        }
+        return LockAnswer.of(held, Obstacle.NONE);
+    }
+
+    private Obstacle find(Lock lock) {
+        if (isKeptAgainst(lock, null)) {
+            return Obstacle.TAKEN;
+        }
+        return isInGrace() ? Obstacle.RECOVERING : Obstacle.NONE;
+    }
+
+    private boolean isKeptAgainst(Lock lock, @Nullable Owner asking) {
+        return kept.getOrDefault(lock.item(), List.of()).stream()
+                .anyMatch(place -> place.isHeld()
+                        && place.owner != asking
+                        && place.lock.table().equals(lock.table())
+                        && place.lock.conflictsWith(lock));
     }
 
     /** An owner that holds another mode already passes the waiters, which may be waiting for it. */
@@ -195,6 +285,10 @@ public final class LockQueues {
                 new Place(owner, lock, size, queues.computeIfAbsent(Target.of(lock), target -> new ArrayList<>(1)));
         owner.places.put(lock, place);
         place.queue.add(place);
+        if (lock.isKept()) {
+            kept.computeIfAbsent(lock.item(), item -> new ArrayList<>(1)).add(place);
+            owner.keptPlaces++;
+        }
         return place;
     }
 
@@ -209,6 +303,11 @@ public final class LockQueues {
         owner.bytes -= place.bytes;
         if (owner.awaited == place) {
             owner.awaited = null;
+        }
+        if (place.lock.isKept()) {
+            kept.computeIfPresent(
+                    place.lock.item(), (item, places) -> places.remove(place) && places.isEmpty() ? null : places);
+            owner.keptPlaces--;
         }
         List<Place> queue = place.queue;
         queue.remove(place);
@@ -226,7 +325,10 @@ public final class LockQueues {
         PrimaryKey key = lock.key();
         long ofKey =
                 key == null ? 0 : ItemSize.of(key.partition()) + (key.sort() == null ? 0 : ItemSize.of(key.sort()));
-        return ofKey + BYTES_OF_A_LOCK + lock.table().length();
+        return ofKey
+                + BYTES_OF_A_LOCK
+                + lock.table().length()
+                + (lock.item() == null ? 0 : 2L * lock.item().length());
     }
 
     private static LockAnswer check(Owner owner, List<Lock> locks) {

@@ -18,6 +18,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -44,7 +45,7 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
             return askIfThere(homes.current().get(0), request);
         }
         return switch (request.step()) {
-            case TRY, CHECK -> inOrder(request);
+            case TRY, CHECK, RECLAIM -> inOrder(request);
             case AWAIT, POLL, INSIST -> await(request);
             case RELEASE -> release(request, request.locks());
             case RENEW, END ->
@@ -54,7 +55,8 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
                                         || request.homes().contains(home))
                                 .toList(),
                         home -> request);
-            case WAITS -> throw StoreException.validation("Only a node may ask which owners wait");
+            case WAITS, FIND ->
+                throw StoreException.validation("Only a node may ask which owners wait, or hold an item");
         };
     }
 
@@ -66,9 +68,26 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
         if (key == null) {
             return List.of(homes.of(owner));
         }
-        // Unlike the hash code of a value, that of its bytes is the same on every node.
-        return List.of(homes.of(
-                lock.table() + Arrays.hashCode(ItemEncoding.encode(Item.of(Map.of("key", key.partition()))))));
+        return List.of(homeOf(lock, homes));
+    }
+
+    /** Unlike the hash code of a value, that of its bytes is the same on every node. */
+    static int homeOf(Lock row, TokenHomes homes) {
+        return homes.current().size() == 1
+                ? homes.current().get(0)
+                : homes.of(row.table()
+                        + Arrays.hashCode(ItemEncoding.encode(Item.of(
+                                Map.of("key", Objects.requireNonNull(row.key()).partition())))));
+    }
+
+    /** Returns what stands against a lock of which only the item is known. Each home is asked, because the item does not reveal its row. */
+    Obstacle find(Lock lock) {
+        LockRequest request = new LockRequest(Step.FIND, "a writer of an item", List.of(lock), List.of());
+        return homes.current().stream()
+                .map(home -> queues.apply(home, request).obstacle())
+                .filter(obstacle -> obstacle != Obstacle.NONE)
+                .findFirst()
+                .orElse(Obstacle.NONE);
     }
 
     private Map<Integer, List<Lock>> shares(List<Lock> locks, String owner) {
@@ -131,8 +150,11 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
     }
 
     private LockAnswer tellEach(Collection<Integer> told, IntFunction<LockRequest> requests) {
-        told.forEach(home -> askIfThere(home, requests.apply(home)));
-        return LockAnswer.of(0, Obstacle.NONE);
+        return LockAnswer.of(
+                told.stream()
+                        .mapToInt(home -> askIfThere(home, requests.apply(home)).held())
+                        .sum(),
+                Obstacle.NONE);
     }
 
     /** A replica set without a leader has no locks. */

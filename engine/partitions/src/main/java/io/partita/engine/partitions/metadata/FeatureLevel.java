@@ -17,7 +17,7 @@ public final class FeatureLevel {
     /** Release 0.4.0 adds ordered tables and indexes, queues of locks, shared locks, optimistic and witnessed reads, marks of snapshots, and expiry as a part of a transaction. */
     public static final int ORDERED_KEYS = 4;
 
-    /** Release 0.5.0 adds conversions, and the names that a change reserves. */
+    /** Release 0.5.0 adds conversions, kept locks, and the names that a change reserves. */
     public static final int CONVERSIONS = 5;
 
     /** The highest level that this program supports. */

@@ -65,9 +65,6 @@ public final class HeldViews implements AutoCloseable {
     }
 
     /** The clock of the leases. */
-    LongSupplier nanoTime() {
-        return nanoTime;
-    }
 
     /** The failure of a read whose view is not held. */
     public static StoreException gone() {

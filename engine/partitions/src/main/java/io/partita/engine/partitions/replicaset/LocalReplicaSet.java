@@ -65,7 +65,15 @@ public final class LocalReplicaSet implements ReplicaSet {
      * @param replica the replica in this process as it is now; after a snapshot has been installed it is another one
      */
     public LocalReplicaSet(ReplicationGroup group, Supplier<Replica> replica, IndexBacklog backlog) {
-        this(group, replica, backlog, null, Decisions.NONE, new HeldViews(() -> 0, () -> {}), null);
+        this(
+                group,
+                replica,
+                backlog,
+                null,
+                Decisions.NONE,
+                new HeldViews(() -> 0, () -> {}),
+                null,
+                new LockQueues(() -> 0));
     }
 
     /**
@@ -83,12 +91,13 @@ public final class LocalReplicaSet implements ReplicaSet {
             @Nullable DemandMeter meter,
             Decisions decisions,
             HeldViews views,
-            @Nullable WriteOrder order) {
+            @Nullable WriteOrder order,
+            LockQueues locks) {
         this.group = group;
         this.replica = replica;
         this.backlog = backlog;
         this.meter = meter;
-        this.locks = new LockQueues(views.nanoTime());
+        this.locks = locks;
         this.locked = new LockedReads(group, replica, decisions, order == null ? null : order.pauses());
         this.views = new LocalViews(group, replica, backlog, locked, views, order);
         this.isAfterBarrier = false;
@@ -427,6 +436,10 @@ public final class LocalReplicaSet implements ReplicaSet {
 
     @Override
     public LockAnswer lock(LockRequest request) {
+        if (request.step() == LockRequest.Step.RECLAIM) {
+            // A commit relies on this answer, so a deposed leader must not give it.
+            group.readBarrier();
+        }
         return locks.answer(request);
     }
 

@@ -6,6 +6,7 @@ import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -37,6 +38,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.lock.ItemBridge;
 import io.partita.engine.partitions.lock.LockRouter;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
@@ -176,6 +178,10 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public WriteResponse write(WriteRequest request) {
+        Lock taken = ItemBridge.takenBy(request);
+        if (taken != null && tables.hasKeptLocks()) {
+            return locks().take(taken, (WriteRequest.Put) request, itemWrites::write);
+        }
         WriteResponse response = itemWrites.write(request);
         watch.afterWrite(request);
         return response;
@@ -183,7 +189,9 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public Pending<WriteResponse> begin(WriteRequest request) {
-        return SystemTable.extendsCatalog(request.table()) ? Pending.refused() : itemWrites.begin(request);
+        return SystemTable.extendsCatalog(request.table()) || ItemBridge.takenBy(request) != null
+                ? Pending.refused()
+                : itemWrites.begin(request);
     }
 
     @Override
@@ -211,11 +219,18 @@ public final class RoutedStore implements ItemStore {
     public LockAnswer lock(LockRequest request) {
         if (!tables.hasOrderedKeys()) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, "A node of an older release has no queues of locks");
+        } else if (!tables.hasKeptLocks() && request.locks().stream().anyMatch(Lock::isKept)) {
+            throw StoreException.validation("A node of an older release has no kept locks");
         }
-        return new LockRouter(
+        return locks().answer(request);
+    }
+
+    private ItemBridge locks() {
+        return new ItemBridge(
+                new LockRouter(
                         coordinator.tokenHomes(),
-                        (home, share) -> sets.set(home).lock(share))
-                .answer(request);
+                        (home, share) -> sets.set(home).lock(share)),
+                this);
     }
 
     @Override

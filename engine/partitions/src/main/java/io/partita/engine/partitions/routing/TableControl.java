@@ -291,6 +291,10 @@ public final class TableControl {
         return catalog.featureLevel() >= FeatureLevel.ORDERED_KEYS;
     }
 
+    boolean hasKeptLocks() {
+        return catalog.featureLevel() >= FeatureLevel.CONVERSIONS;
+    }
+
     private void checkFeatures(KeySchema key) {
         if (key.ordered() && !hasOrderedKeys()) {
             throw new StoreException(

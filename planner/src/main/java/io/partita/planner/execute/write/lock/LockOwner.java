@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -254,6 +255,32 @@ public final class LockOwner {
                 }
             });
         }
+    }
+
+    /**
+     * Waits until the item of a kept lock has no holder in its way. Those holders cannot see this wait, so this owner ends every cycle.
+     *
+     * @param isKept whether this transaction has the kept lock of an id
+     */
+    boolean awaitHolders(Lock kept, Predicate<String> isKept, Contention waiting) {
+        while (true) {
+            LockItem lock = readIfAllowed(Objects.requireNonNull(kept.item()));
+            if (admits(lock, lock.rivals(owner, table.now()), !kept.mode().isWeak())) {
+                return true;
+            } else if (leadsTo(lock, isKept, new HashSet<>())) {
+                throw onDeadlock.get();
+            } else if (!waiting.pause()) {
+                return false;
+            }
+        }
+    }
+
+    private boolean leadsTo(LockItem lock, Predicate<String> isKept, Set<String> visited) {
+        return lock.rivals(owner, table.now()).values().stream()
+                .map(LockItem.Lease::awaits)
+                .anyMatch(id -> id != null
+                        && visited.add(id)
+                        && (isKept.test(id) || leadsTo(readIfAllowed(id), isKept, visited)));
     }
 
     static QueryException deadlock() {

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.write.lock;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockRequest;
@@ -12,9 +13,6 @@ import io.partita.engine.api.system.SystemTable;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /**
@@ -26,14 +24,17 @@ public final class RowLocks {
     static final Duration LEASE = LockRequest.LEASE;
 
     private static final Duration RENEWAL = Duration.ofSeconds(3);
+    /** The holder of a kept lock has to notice a new leader within the grace period. */
+    private static final Duration RECLAIMING = LockRequest.GRACE.dividedBy(4);
+
     private static final Duration SWEEP = Duration.ofMinutes(1);
 
     private final ItemStore store;
     private final InstantSource clock;
-    private final BiConsumer<Duration, Runnable> timer;
-    private final Set<Runnable> owners = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final Renewals leases;
+    private final Renewals reclaims;
     private volatile boolean hasWritten;
+    private volatile boolean isCreated;
     private volatile long nextSweep = Long.MIN_VALUE;
 
     /**
@@ -44,7 +45,8 @@ public final class RowLocks {
     public RowLocks(ItemStore store, InstantSource clock, BiConsumer<Duration, Runnable> timer) {
         this.store = store;
         this.clock = clock;
-        this.timer = timer;
+        this.leases = new Renewals(RENEWAL, timer, this::sweepIfDue);
+        this.reclaims = new Renewals(RECLAIMING, timer, () -> {});
     }
 
     /**
@@ -86,6 +88,22 @@ public final class RowLocks {
         }
     }
 
+    /** Creates the table for the first kept lock, which has no item, because programs may read the table after a locking query. */
+    void createOnce() {
+        if (!isCreated) {
+            try {
+                if (store.knownDefinition(LockItem.TABLE) == null) {
+                    SystemTable.ROW_LOCKS.create(store::createTable);
+                }
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+            }
+            isCreated = true;
+        }
+    }
+
     /** Makes writes whose failure only leaves a lease to expire. */
     void writeQuietly(List<WriteRequest> writes) {
         if (!writes.isEmpty()) {
@@ -95,30 +113,23 @@ public final class RowLocks {
 
     /** Renews the leases of an owner from now on. */
     public void watch(Runnable renewal) {
-        owners.add(renewal);
-        schedule();
+        leases.add(renewal);
+    }
+
+    /** As {@link #watch}, for an owner of kept locks. */
+    void watchClosely(Runnable renewal) {
+        reclaims.add(renewal);
     }
 
     public void forget(Runnable renewal) {
-        owners.remove(renewal);
+        leases.remove(renewal);
+        reclaims.remove(renewal);
     }
 
-    private void schedule() {
-        if (!owners.isEmpty() && isScheduled.compareAndSet(false, true)) {
-            timer.accept(RENEWAL, this::tend);
-        }
-    }
-
-    private void tend() {
-        try {
-            owners.forEach(Runnable::run);
-            if (hasWritten && now() >= nextSweep) {
-                nextSweep = now() + SWEEP.toMillis();
-                sweep();
-            }
-        } finally {
-            isScheduled.set(false);
-            schedule();
+    private void sweepIfDue() {
+        if (hasWritten && now() >= nextSweep) {
+            nextSweep = now() + SWEEP.toMillis();
+            sweep();
         }
     }
 

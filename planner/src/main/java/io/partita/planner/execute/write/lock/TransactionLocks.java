@@ -12,10 +12,12 @@ import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * All locks of one transaction. They wait in the engine's queues, or are items where the store has no queues.
  *
  * <p>The lock of a write only spares its commit a conflict, so it may be lost or left out. A program may rely on a lock that it has asked for
- * to guard other rows. Such a lock is <em>recorded</em>: it is always an item too, which the commit checks, and which drivers of 0.3.0 see.
+ * to guard other rows. Such a lock is <em>recorded</em>: the commit checks it, and it outlasts a change of leader. It is a kept lock in the queues, or
+ * an item where they offer none.
  *
  * <p>One thread at a time takes locks; any thread may release or end them.
  */
@@ -48,7 +51,12 @@ public final class TransactionLocks implements AutoCloseable {
     private final Set<Lock> undoable = ConcurrentHashMap.newKeySet();
     private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
     private final Set<Lock> ofTables = ConcurrentHashMap.newKeySet();
+
+    /** The kept locks, by their rows in the mode FOR_UPDATE. */
+    private final Map<Lock, Set<Lock>> kept = new ConcurrentHashMap<>();
+
     private volatile boolean hasQueues = true;
+    private volatile boolean hasKeptLocks = true;
 
     /** The statement that goes on without further locks. */
     private @Nullable Execution unlocked;
@@ -187,18 +195,79 @@ public final class TransactionLocks implements AutoCloseable {
      * @throws StoreException ACCESS_DENIED if the user may not use the table of locks
      */
     public boolean lockRecorded(Lock row, Contention waiting) {
+        Obstacle obstacle = hasKeptLocks && !isAdvisory(row) ? keep(row, waiting) : null;
+        return (obstacle == null || obstacle == Obstacle.FULL) ? lockWithItem(row, waiting) : obstacle == Obstacle.NONE;
+    }
+
+    /** Takes a kept lock. Returns null if the store offers none to this user. */
+    private @Nullable Obstacle keep(Lock row, Contention waiting) {
+        Lock lock = new Lock(
+                row.table(), row.key(), row.mode(), LockItem.id(row.table(), Objects.requireNonNull(row.key())));
+        Obstacle obstacle = null;
+        try {
+            obstacle = enqueue(
+                    List.of(new Lock(row.table(), null, LockMode.ROW_SHARE), lock),
+                    waiting,
+                    this::noteRecorded,
+                    awaited -> {});
+            if (obstacle == Obstacle.ITEM) {
+                obstacle = items.awaitHolders(
+                                lock, id -> recorded.stream().anyMatch(each -> id.equals(each.item())), waiting)
+                        ? Obstacle.NONE
+                        : Obstacle.TAKEN;
+            }
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.VALIDATION) {
+                hasKeptLocks = false;
+            } else if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            obstacle = null;
+        } finally {
+            if (obstacle == Obstacle.NONE) {
+                kept.computeIfAbsent(strongest(row), first -> ConcurrentHashMap.newKeySet())
+                        .add(lock);
+            } else {
+                dequeueRecorded(lock);
+            }
+        }
+        return obstacle;
+    }
+
+    private void noteRecorded(Lock lock) {
+        if (recorded.add(lock) && lock.isKept()) {
+            queues.keep(lock);
+        }
+    }
+
+    private static Lock strongest(Lock row) {
+        return new Lock(row.table(), row.key(), LockMode.FOR_UPDATE);
+    }
+
+    /** Whether it has a recorded lock of a row, in any mode. */
+    public boolean hasRecorded(Lock row) {
+        return kept.containsKey(strongest(row))
+                || (items.count() > 0 && items.holds(row.table(), Objects.requireNonNull(row.key())));
+    }
+
+    /** The number of rows with recorded locks. */
+    public int recordedCount() {
+        return kept.size() + items.count();
+    }
+
+    private boolean lockWithItem(Lock row, Contention waiting) {
         PrimaryKey key = Objects.requireNonNull(row.key());
         boolean isNew = !recorded.contains(row);
-        boolean isKept = false;
+        boolean isHeld = false;
         try {
-            isKept = enqueueRecorded(row, key, waiting)
+            isHeld = enqueueRecorded(row, key, waiting)
                     && items.acquire(row.table(), key, !row.mode().isWeak(), waiting);
-            return isKept;
+            return isHeld;
         } catch (StoreException failure) {
-            isKept = failure.code() == ErrorCode.ACCESS_DENIED;
+            isHeld = failure.code() == ErrorCode.ACCESS_DENIED;
             throw failure;
         } finally {
-            if (isNew && !isKept) {
+            if (isNew && !isHeld) {
                 dequeueRecorded(row);
             }
         }
@@ -230,6 +299,7 @@ public final class TransactionLocks implements AutoCloseable {
 
     /** Ends a recorded lock on which the transaction does not depend. */
     public void releaseRecorded(Lock row) {
+        Objects.requireNonNullElse(kept.remove(strongest(row)), Set.<Lock>of()).forEach(this::dequeueRecorded);
         items.release(row.table(), Objects.requireNonNull(row.key()));
         dequeueRecorded(row);
     }
@@ -303,10 +373,13 @@ public final class TransactionLocks implements AutoCloseable {
         }
     }
 
-    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost that of a table. */
+    /** Fails with TRANSACTION_CONFLICT if the transaction has given up its locks, or has lost a kept one or that of a table. */
     public void checkBeforeCommit() {
         requireOpen();
         try {
+            if (!kept.isEmpty() && !queues.confirm(new Contention(pause, Execution.of(SessionOptions.DEFAULT)))) {
+                throw LockOwner.lost("a lock of the transaction has expired");
+            }
             for (Lock lock : ofTables) {
                 if (!queues.holds(lock)) {
                     throw LockOwner.lost("the transaction has lost the lock of " + names.apply(lock));
@@ -317,7 +390,7 @@ public final class TransactionLocks implements AutoCloseable {
         }
     }
 
-    /** As {@link #checkBeforeCommit}, for a commit that is not going to check the recorded locks. */
+    /** As {@link #checkBeforeCommit}, for a commit that is not going to check the items of locks. */
     public void checkAll() {
         checkBeforeCommit();
         if (!items.holdsAll()) {
@@ -356,7 +429,7 @@ public final class TransactionLocks implements AutoCloseable {
 
     /** Whether the end of the transaction depends on its locks, also on those that it has given up. */
     public boolean areInUse() {
-        return isClosed.get() || mark() + items.count() > 0;
+        return isClosed.get() || mark() + recordedCount() > 0;
     }
 
     private void requireOpen() {

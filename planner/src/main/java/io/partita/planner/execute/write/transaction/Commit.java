@@ -79,7 +79,7 @@ public final class Commit {
         this.isRepeatable = capabilities.transactions();
         this.locks = locks;
         this.hasRequirements = isRequired;
-        boolean onlyReads = writes.size() == items.size() && isUnchanged;
+        boolean onlyReads = isUnchanged && (locks == null || locks.recordedCount() == 0);
         this.validation = onlyReads && ReadValidation.fits(items) ? new ReadValidation(items) : null;
     }
 

@@ -148,7 +148,7 @@ public final class LockedRows {
                     .limit(most)
                     .flatMap(row -> row.items().stream())
                     .distinct()
-                    .filter(id -> !transaction.locks().items().holds(id.table(), id.key()))
+                    .filter(id -> !transaction.locks().hasRecorded(id.lock(plan.mode())))
                     .count());
         }
         long gained = 0;
@@ -169,7 +169,7 @@ public final class LockedRows {
         Execution execution = context.execution();
         execution.checkRunning();
         TransactionLocks owner = transaction.locks();
-        boolean isNew = !owner.items().holds(id.table(), id.key());
+        boolean isNew = !owner.hasRecorded(id.lock(plan.mode()));
         transaction.requireRoomForLocks(isNew ? 1 : 0);
         if (!acquire(owner, id)) {
             if (!plan.skipsLocked()) {

@@ -585,7 +585,7 @@ public final class Transaction {
 
     private int lockCount() {
         TransactionLocks owner = locks;
-        return owner == null ? 0 : owner.items().count();
+        return owner == null ? 0 : owner.recordedCount();
     }
 
     /**

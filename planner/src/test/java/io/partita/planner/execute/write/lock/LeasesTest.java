@@ -7,6 +7,9 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
@@ -22,10 +25,12 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to locks as time passes. The test moves the clock and runs the timer. */
@@ -86,7 +91,9 @@ final class LeasesTest {
             sql.apply("CREATE TABLE jobs (id INT PRIMARY KEY, n INT)").execute(List.of(), execution);
             sql.apply("INSERT INTO jobs VALUES (1, 0)").execute(List.of(), execution);
             bench.store().before(request -> {
-                if (request instanceof WriteRequest write && write.table().equals(SystemTable.ROW_LOCKS.tableName())) {
+                if (request instanceof LockRequest
+                        || (request instanceof WriteRequest write
+                                && write.table().equals(SystemTable.ROW_LOCKS.tableName()))) {
                     throw new StoreException(ErrorCode.ACCESS_DENIED, "not authorized");
                 }
             });
@@ -149,5 +156,46 @@ final class LeasesTest {
         commit(second);
         assertThat(take(first, ROW, true)).isTrue();
         assertThat(take(living.owner("third"), ROW, false)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void keptLocksAndItemsExcludeEachOther(boolean isKeptExclusive, boolean isItemExclusive) {
+        boolean areShared = !isKeptExclusive && !isItemExclusive;
+        try (TransactionLocks first = transaction()) {
+            assertThat(keep(first, ROW, isKeptExclusive)).isTrue();
+            assertThat(items()).isZero();
+            assertThat(take(living.owner("driver"), ROW, isItemExclusive)).isEqualTo(areShared);
+        }
+        LockOwner driver = living.owner("driver");
+        assertThat(take(driver, ROW, isItemExclusive)).isTrue();
+        try (TransactionLocks second = transaction()) {
+            assertThat(keep(second, ROW, isKeptExclusive)).isEqualTo(areShared);
+            commit(driver);
+            assertThat(keep(second, ROW, isKeptExclusive)).isTrue();
+            second.checkBeforeCommit();
+        }
+    }
+
+    @Test
+    void theHolderOfAKeptLockEndsACycleThroughItems() {
+        PrimaryKey other = PrimaryKey.of(AttributeValue.of(2));
+        LockOwner driver = living.owner("driver");
+        try (TransactionLocks holder = transaction()) {
+            assertThat(keep(holder, ROW, true) && take(driver, other, true)).isTrue();
+            driver.checkDeadlock(LockItem.id("jobs", ROW));
+            assertThatThrownBy(() -> keep(holder, other, true)).hasMessageContaining("wait for each other");
+            assertThat(take(driver, ROW, true)).isTrue();
+        }
+    }
+
+    private TransactionLocks transaction() {
+        return new TransactionLocks(living, () -> UUID.randomUUID().toString(), duration -> {}, Lock::toString);
+    }
+
+    private static boolean keep(TransactionLocks owner, PrimaryKey row, boolean exclusively) {
+        return owner.lockRecorded(
+                new Lock("jobs", row, exclusively ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE),
+                new Contention(duration -> {}, Execution.of(SessionOptions.DEFAULT), Duration.ZERO));
     }
 }

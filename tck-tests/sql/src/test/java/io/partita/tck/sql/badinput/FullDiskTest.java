@@ -1,17 +1,20 @@
 package io.partita.tck.sql.badinput;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatObject;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.Prerequisite;
 import io.partita.tck.sql.estimates.Client;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device without room, which only root can make; skipped for everybody else. */
@@ -110,6 +114,41 @@ class FullDiskTest {
         try (Client client = new Client(url)
                 .script("DELETE FROM items WHERE id = 1\nALTER TABLE items ADD COLUMN IF NOT EXISTS text TEXT")) {
             assertThat(client.run("SELECT COUNT(text) FROM items")).containsExactly(isDecided ? "2999" : "0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,DROP TABLE items", "2,DROP TABLE items", "1,TRUNCATE items", "2,TRUNCATE items"})
+    void theReserveLetsATableGoAndItsSpaceReturns(int edition, String removal) throws Exception {
+        assertThat(run("mount", "-o", "remount,size=200m", device.toString())).isTrue();
+        String url = "jdbc:partita:file:" + device.resolve("store") + "?edition=" + edition;
+        try (Client client = new Client(url)
+                        .script(
+                                "CREATE TABLE items (id SERIAL PRIMARY KEY, text TEXT)\nCREATE TABLE notes (id INT PRIMARY KEY)");
+                PreparedStatement insert = client.statement().getConnection().prepareStatement(INSERT)) {
+            for (int id = 0; id < 1_000; id++) {
+                insert(insert, id);
+            }
+            assertThatIOException().isThrownBy(() -> {
+                while (true) {
+                    Files.write(
+                            device.resolve("ballast"),
+                            new byte[1 << 20],
+                            StandardOpenOption.CREATE,
+                            StandardOpenOption.APPEND);
+                }
+            });
+            assertThatThrownBy(() -> {
+                        for (int id = 1_000; id < MOST_ROWS; id++) {
+                            insert(insert, id);
+                        }
+                    })
+                    .hasFieldOrPropertyWithValue("SQLState", "53100");
+        }
+        try (Client client = new Client(url).script(removal)) {
+            Eventually.holds(() -> assertThat(device.toFile().getUsableSpace()).isGreaterThan(70 << 20));
+            Eventually.holds(() -> assertThatCode(() -> client.run("INSERT INTO notes VALUES (1)"))
+                    .doesNotThrowAnyException());
         }
     }
 

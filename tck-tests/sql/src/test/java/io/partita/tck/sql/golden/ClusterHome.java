@@ -3,6 +3,7 @@ package io.partita.tck.sql.golden;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.cluster.node.NodeProcess;
+import io.partita.engine.cluster.operations.ClusterConsole;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
@@ -16,6 +17,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,7 @@ public final class ClusterHome implements Home {
     private final Path directory;
     private final NodeOptions options;
     private @Nullable String url;
+    private @Nullable LocalNodes cluster;
 
     /** A cluster that keeps its data in a directory, and is started by whoever opens it first. */
     public ClusterHome(Path directory, int partitionsPerTable) {
@@ -41,7 +44,7 @@ public final class ClusterHome implements Home {
     }
 
     private String start() {
-        LocalNodes cluster = LocalNodes.start(directory, options);
+        cluster = LocalNodes.start(directory, options);
         opened.push(cluster);
         List<String> servers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
@@ -87,6 +90,17 @@ public final class ClusterHome implements Home {
     public void stop() throws Exception {
         while (!opened.isEmpty()) {
             opened.pop().close();
+        }
+    }
+
+    /** Takes all leadership from a node, and then lets it lead again. */
+    void deposeLeaders(int node) {
+        try (ClusterConsole console =
+                ClusterConsole.of(Objects.requireNonNull(cluster).addresses(), options.messaging(), System::nanoTime)) {
+            console.drain(LocalNodes.name(node), true);
+            LocalNodes.awaitThat(
+                    "the node leads no set", () -> nodes.get(node).ledSets().isEmpty());
+            console.drain(LocalNodes.name(node), false);
         }
     }
 }

@@ -129,5 +129,10 @@ class ReleasedPeersTest {
                     .isEqualTo("23505");
             assertThat(run(each, "SELECT n FROM " + table + " ORDER BY id")).isEqualTo("9 1");
         }
+        String locking = "SELECT id FROM " + table + " ORDER BY id LIMIT 1 FOR UPDATE";
+        assertThat(run(owner, "BEGIN", locking)).isEqualTo("1");
+        assertThat(run(guest, locking + " SKIP LOCKED")).isEqualTo("2");
+        run(owner, "COMMIT");
+        assertThat(run(guest, locking + " NOWAIT")).isEqualTo("1");
     }
 }

@@ -37,6 +37,8 @@ final class StatementWorkTest {
             PGBENCH                    9       455         9         0         0         1         1         0
             BATCH_OF_100             517     40668       400         0         0         1         1         0
             COPY_OF_100              520     41151       602         0         0         1         1         0
+            LOCK_500                   4       604      1503        16      1000         1         1         0
+            LOCK_AND_UPDATE            5       163         7         0         0         1         1         0
             """;
 
     @ParameterizedTest

@@ -28,7 +28,9 @@ enum TypicalWork {
     SELL,
     PGBENCH,
     BATCH_OF_100,
-    COPY_OF_100;
+    COPY_OF_100,
+    LOCK_500,
+    LOCK_AND_UPDATE;
 
     private static final int ROWS = 100;
 
@@ -88,6 +90,12 @@ enum TypicalWork {
                     """, key);
             case BATCH_OF_100 -> batch(connection, key);
             case COPY_OF_100 -> copy(connection, key);
+            case LOCK_500 -> run(connection, "BEGIN\nSELECT id FROM goods WHERE id < 500 FOR UPDATE\nCOMMIT", 0);
+            case LOCK_AND_UPDATE ->
+                run(
+                        connection,
+                        "BEGIN\nSELECT stock FROM goods WHERE id = ? FOR UPDATE\nUPDATE goods SET stock = stock - 1 WHERE id = ?\nCOMMIT",
+                        number);
         }
     }
 

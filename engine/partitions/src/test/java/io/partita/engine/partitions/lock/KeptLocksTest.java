@@ -1,0 +1,84 @@
+package io.partita.engine.partitions.lock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockAnswer;
+import io.partita.engine.api.lock.LockAnswer.Obstacle;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.lock.LockRequest.Step;
+import io.partita.engine.partitions.metadata.TokenHomes;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Kept locks in the queues of one replica, while its terms and the homes change. */
+class KeptLocksTest {
+    private static final Lock KEPT = new Lock("t", PrimaryKey.of(AttributeValue.of(1)), LockMode.FOR_UPDATE, "t/1");
+    private static final Lock OF_WRITE = new Lock("t", KEPT.key(), LockMode.FOR_NO_KEY_UPDATE);
+
+    private long now;
+    private long term = 1;
+    private TokenHomes homes = new TokenHomes(1, List.of(7), List.of());
+    private final LockQueues queues = new LockQueues(() -> now, () -> new Tenure(7, term, homes));
+
+    private LockAnswer answer(String owner, Step step, Lock... locks) {
+        return queues.answer(LockRequest.decode(new LockRequest(step, owner, List.of(locks), List.of()).encode()));
+    }
+
+    private Obstacle ask(String owner, Step step) {
+        return answer(owner, step, KEPT).obstacle();
+    }
+
+    private void passGrace() {
+        queues.followTenure();
+        now += LockRequest.GRACE.toNanos();
+    }
+
+    @BeforeEach
+    void holdAndWait() {
+        passGrace();
+        assertThat(ask("holder", Step.TRY)).isEqualTo(Obstacle.NONE);
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.TAKEN);
+    }
+
+    @Test
+    void aHolderReclaimsItsLockBeforeARivalGetsIt() {
+        assertThat(answer("holder", Step.RENEW).held()).isOne();
+        assertThat(answer("rival", Step.RENEW).held()).isZero();
+        term++;
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.RECOVERING);
+        assertThat(ask("driver", Step.FIND)).isEqualTo(Obstacle.RECOVERING);
+        assertThat(answer("holder", Step.RENEW).held()).isZero();
+        assertThat(answer("writer", Step.TRY, OF_WRITE).held()).isOne();
+        assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.NONE);
+        assertThat(ask("rival", Step.RECLAIM)).isEqualTo(Obstacle.TAKEN);
+        answer("writer", Step.END);
+        passGrace();
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.TAKEN);
+        assertThat(ask("driver", Step.FIND)).isEqualTo(Obstacle.TAKEN);
+        answer("holder", Step.END);
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.NONE);
+    }
+
+    @Test
+    void aLateHolderHasLostItsLockEvenIfThatIsFreeAgain() {
+        term++;
+        passGrace();
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.NONE);
+        answer("rival", Step.END);
+        assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.TAKEN);
+        assertThat(ask("driver", Step.FIND)).isEqualTo(Obstacle.NONE);
+    }
+
+    @Test
+    void aFormerHomeDecidesNothing() {
+        homes = homes.movedTo(List.of(8));
+        passGrace();
+        assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.RECOVERING);
+        assertThat(ask("rival", Step.TRY)).isEqualTo(Obstacle.RECOVERING);
+    }
+}

@@ -1,0 +1,47 @@
+package io.partita.planner.execute.write.lock;
+
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
+
+/** Runs tasks at a fixed interval, and has no timer while there are none. Safe to share between threads. */
+final class Renewals {
+    private final Duration interval;
+    private final BiConsumer<Duration, Runnable> timer;
+    private final Runnable afterRound;
+    private final Set<Runnable> tasks = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+
+    Renewals(Duration interval, BiConsumer<Duration, Runnable> timer, Runnable afterRound) {
+        this.interval = interval;
+        this.timer = timer;
+        this.afterRound = afterRound;
+    }
+
+    void add(Runnable task) {
+        tasks.add(task);
+        schedule();
+    }
+
+    void remove(Runnable task) {
+        tasks.remove(task);
+    }
+
+    private void schedule() {
+        if (!isScheduled.get() && !tasks.isEmpty() && isScheduled.compareAndSet(false, true)) {
+            timer.accept(interval, this::runAll);
+        }
+    }
+
+    private void runAll() {
+        try {
+            tasks.forEach(Runnable::run);
+            afterRound.run();
+        } finally {
+            isScheduled.set(false);
+            schedule();
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.partita.tck.sql.golden;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Locking reads in a cluster whose leaders change. */
+@Tag("cluster")
+@Tag("extended")
+class LocksAcrossLeadersTest extends TwoConnections {
+    @TempDir
+    private static Path directory;
+
+    private static ClusterHome cluster;
+
+    @BeforeAll
+    static void start() {
+        cluster = new ClusterHome(directory, 4);
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        cluster.stop();
+    }
+
+    @Override
+    Home home() {
+        return cluster;
+    }
+
+    @Override
+    String properties(int connection) {
+        return "&writeLocks=true&silenceTimeout=60";
+    }
+
+    @Test
+    void aHolderGoesOnAndItsRivalKeepsWaiting() throws Exception {
+        String locking = "SELECT n FROM rooms WHERE id = 1 FOR UPDATE";
+        run(
+                one,
+                "CREATE TABLE stays (id INT PRIMARY KEY, room INT REFERENCES rooms)",
+                "SET lock_timeout = '20s'",
+                "BEGIN",
+                "SELECT n FROM rooms FOR UPDATE");
+        together(2, (connection, number) -> {
+            if (number == 0) {
+                assertThat(number(connection, locking)).isEqualTo(7);
+                return;
+            }
+            for (int node = 0; node < 3; node++) {
+                cluster.deposeLeaders(node);
+                assertFails("55P03", connection, locking + " NOWAIT");
+                assertThat(number(connection, "SELECT id FROM rooms FOR SHARE SKIP LOCKED"))
+                        .isEqualTo(-1);
+                run(one, "INSERT INTO stays VALUES (" + node + ", 1)");
+            }
+            run(one, "UPDATE rooms SET n = 7 WHERE id = 1", "COMMIT");
+        });
+    }
+}
