@@ -78,8 +78,10 @@ final class QueryFormatter {
             query.offset()
                     .filter(offset -> offsetFirst || !(offset instanceof Parameter))
                     .ifPresent(offset -> clause(" OFFSET ", offset));
-            clause(" FETCH FIRST ", query.limit().orElseThrow());
-            sql.add(" ROWS WITH TIES");
+            Expression rows = query.limit().orElseThrow();
+            boolean isBare = rows instanceof Parameter || rows instanceof Expression.NumberLiteral;
+            clause(isBare ? " FETCH FIRST " : " FETCH FIRST (", rows);
+            sql.add(isBare ? " ROWS WITH TIES" : ") ROWS WITH TIES");
             query.offset()
                     .filter(offset -> !offsetFirst && offset instanceof Parameter)
                     .ifPresent(offset -> clause(" OFFSET ", offset));

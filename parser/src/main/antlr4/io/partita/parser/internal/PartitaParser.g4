@@ -183,11 +183,11 @@ limits
     ;
 
 limit
-    : LIMIT (count | ALL | NULL)
+    : LIMIT (arithmetic | ALL)
     ;
 
 offset
-    : OFFSET (count | NULL) (ROW | ROWS)?
+    : OFFSET arithmetic (ROW | ROWS)?
     ;
 
 fetch
@@ -197,6 +197,7 @@ fetch
 count
     : INTEGER
     | PARAMETER
+    | parenthesized
     ;
 
 hints
@@ -249,7 +250,7 @@ relationPrimary
     | LBRACE IDENTIFIER inner=relation RBRACE
     | CHANGES LPAREN changed=identifier RPAREN (SINCE arithmetic)? FOLLOW? alias=tableAlias?
     | UNNEST LPAREN source=path RPAREN alias=tableAlias? (AT ordinal=identifier)?
-    | source=path subscript* alias=tableAlias? (AT ordinal=identifier)?
+    | source=path (call=arguments | subscript*) (alias=tableAlias columnNames?)? (AT ordinal=identifier)?
     | (RANGED_VALUE | UNPIVOT_VALUE) operand alias=tableAlias? (AT ordinal=identifier)?
     ;
 

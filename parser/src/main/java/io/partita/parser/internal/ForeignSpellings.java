@@ -167,7 +167,8 @@ final class ForeignSpellings {
         boolean isCall = tokens.type(dot + 2) == PartitaLexer.LPAREN;
         boolean isOfColumn = tokens.type(dot + 2) == PartitaLexer.DOT || tokens.type(dot + 2) == PartitaLexer.DOT_STAR;
         boolean isSchema = ((isCertain || isCall) && (isName(dot - 1, "public") || isName(dot - 1, "pg_catalog")))
-                || ((isCall || isOfColumn) && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
+                || ((isCall || isOfColumn || followsCast(dot - 1))
+                        && (isName(dot - 1, "pg_catalog") || isName(dot - 1, "information_schema")));
         boolean isTable = !isOfColumn && beginsTableAndColumn(dot - 1);
         if (isSchema && !isTable && tokens.type(dot - 2) != PartitaLexer.DOT) {
             dropped.set(dot - 1, dot + 1);

@@ -24,6 +24,21 @@ final class ImpliedQueries {
         return Query.of(Query.Select.of(items, from, Optional.empty()));
     }
 
+    /** {@code SELECT value AS label}. */
+    static Query value(Expression value, Optional<Identifier> label) {
+        return Query.of(new Query.Select(
+                List.of(),
+                false,
+                List.of(new Query.Output(value, label, value.position())),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                value.position()));
+    }
+
     static Expression column(Identifier name) {
         return new Expression.PathExpression(name, List.of(), name.position());
     }

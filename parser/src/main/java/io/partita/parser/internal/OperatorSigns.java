@@ -155,7 +155,7 @@ final class OperatorSigns {
                 && tokens.type(at + 2) == PartitaLexer.RBRACKET;
 
         if (!isStep
-                && touchesLast(at)
+                && (touchesLast(at) || tokens.type(at - 1) == PartitaLexer.IDENTIFIER)
                 && !dropped.get(at - 1)
                 && surelyFollowsOperand(at)
                 && (first == PartitaLexer.COLON || ExpectationNames.beginsExpression(first))) {

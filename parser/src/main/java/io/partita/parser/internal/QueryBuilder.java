@@ -178,7 +178,7 @@ final class QueryBuilder {
 
     private Optional<Expression> limit(PartitaParser.LimitsContext context) {
         if (context.limit() != null) {
-            return Optional.ofNullable(context.limit().count()).map(this::count);
+            return bound(context.limit().arithmetic());
         }
         PartitaParser.FetchContext fetch = context.fetch();
         if (fetch == null) {
@@ -191,12 +191,24 @@ final class QueryBuilder {
     }
 
     private Optional<Expression> offset(PartitaParser.LimitsContext context) {
-        return Optional.ofNullable(context.offset())
-                .map(PartitaParser.OffsetContext::count)
-                .map(this::count);
+        return Optional.ofNullable(context.offset()).flatMap(offset -> bound(offset.arithmetic()));
+    }
+
+    private Optional<Expression> bound(PartitaParser.@Nullable ArithmeticContext context) {
+        Optional<Expression> rows = Optional.ofNullable(context).map(builders.expressions()::arithmetic);
+        if (rows.orElse(null) instanceof NumberLiteral number
+                && (number.value().signum() < 0 || number.value().scale() > 0)) {
+            throw source.failure(
+                    number.position(),
+                    "LIMIT and OFFSET take a whole number that is not negative; LIMIT ALL gives all rows");
+        }
+        return rows.filter(each -> !(each instanceof Expression.NullLiteral));
     }
 
     private Expression count(PartitaParser.CountContext context) {
+        if (context.parenthesized() != null) {
+            return builders.expressions().parenthesized(context.parenthesized());
+        }
         return context.start.getType() == PartitaParser.PARAMETER
                 ? builders.literals().parameter(context.start)
                 : builders.literals().number(context.start);

@@ -137,7 +137,7 @@ final class RelationBuilder {
             return derived(context);
         }
         if (context.arguments() != null) {
-            return function(context);
+            return context.call == null ? function(context) : oneValue(context);
         }
         if (context.changed != null) {
             return changes(context);
@@ -158,12 +158,38 @@ final class RelationBuilder {
         boolean isValue = isNested(path)
                 || !context.subscript().isEmpty()
                 || (context.ordinal != null && builders.queries().scope().sees(path.root()));
+        if (context.columnNames() != null && isValue) {
+            throw source.failure(
+                    context.columnNames().start,
+                    "a nested list or map takes one name; with UNNEST(…), it takes a list of names");
+        } else if (context.columnNames() != null) {
+            return new Derived(
+                    ImpliedQueries.columns(List.of(), table(path, alias(context.alias), context)),
+                    alias(context.alias),
+                    builders.aliases().optionalColumns(context.columnNames()),
+                    source.position(context));
+        }
         return isValue
                 ? unnested(
                         Relation.Ranging.BARE,
                         builders.expressions().subscripted(path, context.start, context.subscript()),
                         context)
                 : table(path, alias(context.alias), context);
+    }
+
+    /** A function of one value makes one row. Its column has the name of the alias, or else of the function. */
+    private Relation oneValue(PartitaParser.RelationPrimaryContext context) {
+        if (!context.source.pathStep().isEmpty() || context.ordinal != null) {
+            throw source.failure(context.call.start, "a function in FROM has one name, and takes no AT");
+        }
+        Expression.FunctionCall call = builders.calls().call(context.start, context.call);
+        Optional<Identifier> name = visible(context.alias).or(() -> Optional.of(call.name()));
+        return new Derived(
+                ImpliedQueries.value(call, name),
+                name,
+                builders.aliases().optionalColumns(context.columnNames()),
+                !call.arguments().isEmpty(),
+                source.position(context));
     }
 
     private Relation changes(PartitaParser.RelationPrimaryContext context) {

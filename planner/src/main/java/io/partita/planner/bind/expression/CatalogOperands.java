@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Binds the values that have a {@link CatalogForm}, and the other types of {@code pg_catalog}. */
 public record CatalogOperands(ExpressionBinder expressions) {
-    private static final Set<String> TEXT_TYPES = Set.of("NAME", "\"char\"");
+    private static final Set<String> TEXT_TYPES =
+            Set.of("NAME", "\"char\"", "\"name\"", "SQL_IDENTIFIER", "CHARACTER_DATA", "YES_OR_NO");
     private static final Set<String> OF_SUBSCRIPTS = Set.of("ARRAY_LOWER", "ARRAY_UPPER");
     private static final Scalar ONE = new Scalar.Constant(AttributeValue.of(1));
 
@@ -68,7 +69,10 @@ public record CatalogOperands(ExpressionBinder expressions) {
 
     static @Nullable CatalogForm form(TypeName type) {
         return Stream.of(CatalogForm.values())
-                .filter(form -> form != CatalogForm.VECTOR && form.name().equals(type.name()))
+                .filter(form -> form != CatalogForm.VECTOR
+                        && (form.name().equals(type.name())
+                                || TypeName.quoted(form.name().toLowerCase(Locale.ROOT))
+                                        .equals(type.name())))
                 .findFirst()
                 .orElse(null);
     }

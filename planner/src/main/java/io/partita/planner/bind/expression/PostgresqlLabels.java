@@ -98,7 +98,14 @@ public final class PostgresqlLabels {
                 && !cast.type().position().equals(cast.position())) {
             String name = cast.type().name().replace("[]", "");
             SqlType type = TypeNames.ofCast(name);
-            return type == null ? name.toLowerCase(Locale.ROOT) : PostgresqlType.shortName(type, name);
+            return type == null
+                    ? cast.type()
+                            .element()
+                            .orElse(cast.type())
+                            .identifier()
+                            .folded()
+                            .text()
+                    : PostgresqlType.shortName(type, name);
         } else if (expression instanceof Expression.TemporalLiteral time) {
             return time.kind().name().toLowerCase(Locale.ROOT);
         } else if (expression instanceof Expression.IntervalLiteral) {

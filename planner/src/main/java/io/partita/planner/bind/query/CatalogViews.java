@@ -75,4 +75,12 @@ final class CatalogViews {
             return false;
         }
     }
+
+    /** How many columns of a source a star stands for. It leaves out the system columns of the catalog. */
+    static int shown(BoundRelation.Query source) {
+        return source.relation() instanceof BoundRelation.Planned planned
+                        && planned.node() instanceof RowNode.Catalog catalog
+                ? catalog.view().shown()
+                : source.columns().size();
+    }
 }

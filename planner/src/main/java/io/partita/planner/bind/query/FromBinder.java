@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -191,10 +192,8 @@ final class FromBinder {
 
     private Supplier<BoundRelation> columns(Identifier name, BoundRelation.Query query) {
         List<ColumnDescription> columns = query.columns();
-        List<Integer> all = new ArrayList<>();
-        for (int i = 0; i < columns.size(); i++) {
-            all.add(i);
-        }
+        List<Integer> all =
+                IntStream.range(0, CatalogViews.shown(query)).boxed().toList();
         scope.add(new FromSource.OfColumns(name, columns, all, query.star()));
         return query::relation;
     }

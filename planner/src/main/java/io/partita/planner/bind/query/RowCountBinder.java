@@ -2,13 +2,21 @@ package io.partita.planner.bind.query;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.bound.BoundRelation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.type.SqlType;
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,17 +39,47 @@ final class RowCountBinder {
         if (count.isEmpty()) {
             return null;
         }
-        Expression expression = count.get();
+        Expression expression =
+                count.get() instanceof Expression.Cast cast && cast.operand() instanceof Expression.Parameter
+                        ? cast.operand()
+                        : count.get();
         if (expression instanceof Expression.Parameter parameter) {
             Scalar argument = binding.parameters().bind(parameter, false);
             binding.parameters().expect(parameter, SqlType.BIGINT, null);
             return argument;
         }
-        if (expression instanceof Expression.NumberLiteral number && isCount(number.value())) {
-            return new Scalar.Constant(AttributeValue.of(number.value()));
+        AttributeValue value = expression instanceof Expression.NumberLiteral number
+                ? AttributeValue.of(number.value())
+                : computed(expression);
+        if (value instanceof AttributeValue.NumberValue number && isCount(number.value())) {
+            return new Scalar.Constant(value);
+        } else if (value != null && !Truth.isKnown(value)) {
+            return null;
         }
         throw BindingRefusals.invalid(
-                clause + " takes a whole number that is not negative, or a parameter", expression.position());
+                clause + " takes a whole number that is not negative, an expression of constants, or a parameter",
+                expression.position());
+    }
+
+    /** Returns null if the value is known only to an execution. */
+    private @Nullable AttributeValue computed(Expression expression) {
+        Position at = expression.position();
+        return folded(new ExpressionBinder(binding, null)
+                .bind(new Expression.Cast(expression, new TypeName("BIGINT", List.of(), at), false, at)));
+    }
+
+    private @Nullable AttributeValue folded(Scalar scalar) {
+        if (!(scalar instanceof Scalar.Call call)) {
+            return binding.literals().value(scalar);
+        }
+        List<Scalar> operands = call.operands().stream()
+                .map(this::folded)
+                .filter(Objects::nonNull)
+                .<Scalar>map(Scalar.Constant::new)
+                .toList();
+        return operands.size() == call.operands().size() && call.function().isDeterministic()
+                ? new Scalar.Call(call.function(), operands).evaluate(Row.EMPTY, Arguments.NONE)
+                : null;
     }
 
     private static boolean isCount(BigDecimal value) {

@@ -13,19 +13,22 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The functions of {@code pg_catalog} that clients use to describe objects. */
 final class CatalogFunctions {
     private static final ValueForm TEXTS = ValueForm.NONE.array(SqlType.STRING);
     private static final List<String> SIZE_UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB");
 
-    static final Map<String, Definition> BY_NAME = Stream.of(conversions(), definitions(), facts(), ofAbsentObjects())
+    static final Map<String, Definition> BY_NAME = Stream.of(
+                    conversions(), definitions(), facts(), ofModifiers(), ofAbsentObjects())
             .flatMap(functions -> functions)
             .collect(Collectors.toUnmodifiableMap(
                     function -> function.signature().name(), function -> function));
@@ -89,6 +92,13 @@ final class CatalogFunctions {
                         "PG_GET_VIEWDEF(view ANY [, pretty ANY]) STRING",
                         call -> call.relation(PgRelation.OfView.class)
                                 .map(found -> " " + found.view().writtenQuery() + ";")),
+                of(
+                        "OIDVECTORTYPES(types LIST) STRING",
+                        call -> Spread.elements(call.values().get(0)).stream()
+                                .map(oid -> call.objects()
+                                        .names()
+                                        .text(CatalogForm.REGTYPE, new Call(call.objects(), List.of(oid)).number(0)))
+                                .collect(Collectors.joining(", "))),
                 of("PG_GET_SERIAL_SEQUENCE(table STRING, column STRING) STRING", CatalogFunctions::serialSequence),
                 of("OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING", call -> switch (call.has(1)
                         ? call.text(1)
@@ -153,10 +163,48 @@ final class CatalogFunctions {
                                 : null),
                 // No server is a standby that replays a log.
                 of("PG_IS_IN_RECOVERY() BOOLEAN", call -> false),
+                of(
+                        "PG_INDEXES_SIZE(relation ANY) BIGINT",
+                        call -> call.relation(PgRelation.class)
+                                .map(relation -> totalBytes(relation) - RelationViews.bytes(relation))),
+                of(
+                        "PG_SEQUENCE_LAST_VALUE(sequence ANY) BIGINT",
+                        call -> call.relation(PgRelation.OfSequence.class)
+                                .map(found -> RelationViews.lastValue(found.sequence()))),
+                of("PG_TABLESPACE_LOCATION(tablespace NUMBER) STRING", call -> ""),
+                // No schema holds temporary objects, and scans are not counted.
+                of("PG_IS_OTHER_TEMP_SCHEMA(schema NUMBER) BOOLEAN", call -> false),
+                of("PG_MY_TEMP_SCHEMA() BIGINT", call -> 0),
+                of("PG_STAT_GET_NUMSCANS(relation NUMBER) BIGINT", call -> null),
+                of(
+                        "PG_HAS_ROLE(userOrRole ANY, roleOrPrivilege ANY [, privilege STRING]) BOOLEAN",
+                        call -> isUser(call, 0) && isUser(call, call.values().size() - 2)),
+                privilege("SEQUENCE", CatalogFunctions::isRelation),
                 privilege("TABLE", CatalogFunctions::isRelation),
                 privilege("ANY_COLUMN", CatalogFunctions::isRelation),
                 privilege("SCHEMA", CatalogFunctions::isSchema),
                 privilege("DATABASE", CatalogFunctions::isDatabase));
+    }
+
+    /** The helpers of {@code information_schema}, which take the OID of a type and its modifier. */
+    private static Stream<Definition> ofModifiers() {
+        return Stream.of(
+                ofModifier("CHAR_MAX_LENGTH", (objects, column) -> ColumnTypeViews.size(column, SqlType.STRING, 0)),
+                ofModifier("NUMERIC_PRECISION", ColumnTypeViews::precision),
+                ofModifier("NUMERIC_SCALE", ColumnTypeViews::scale),
+                ofModifier("DATETIME_PRECISION", (objects, column) -> ColumnTypeViews.secondDigits(column)));
+    }
+
+    private static Definition ofModifier(String name, BiFunction<SchemaObjects, PgAttribute, @Nullable Integer> size) {
+        return of(
+                "_PG_" + name + "(type NUMBER, modifier NUMBER) INTEGER",
+                call -> call.objects()
+                        .type(call.number(0))
+                        .filter(type -> type.user() == null && !type.isArray())
+                        .map(type -> size.apply(
+                                call.objects(),
+                                ColumnTypeViews.ofDeclaration(
+                                        type.text((int) call.number(1)).toUpperCase(Locale.ROOT)))));
     }
 
     /** No OID is that of a trigger, a rule, a stored function and so on. PostgreSQL gives NULL for such an OID too. */
@@ -166,6 +214,11 @@ final class CatalogFunctions {
                         "RULEDEF",
                         "PARTKEYDEF",
                         "STATISTICSOBJDEF_COLUMNS",
+                        "STATISTICSOBJDEF",
+                        "PARTITION_CONSTRAINTDEF",
+                        "FUNCTIONDEF",
+                        "FUNCTION_SQLBODY",
+                        "FUNCTION_IDENTITY_ARGUMENTS",
                         "FUNCTION_RESULT",
                         "FUNCTION_ARGUMENTS")
                 .map(subject -> of("PG_GET_" + subject + "(object NUMBER [, pretty BOOLEAN]) STRING", call -> null));
@@ -185,15 +238,17 @@ final class CatalogFunctions {
                 "HAS_" + subject + "_PRIVILEGE(userOrObject ANY, objectOrPrivilege ANY [, privilege STRING]) BOOLEAN",
                 call -> {
                     int object = call.values().size() - 2;
-                    if (object > 0
-                            && !List.of(call.objects().user(), String.valueOf(Oids.USER))
-                                    .contains(call.text(0))) {
+                    if (object > 0 && !isUser(call, 0)) {
                         throw new QueryException(
                                 QueryErrorCode.UNKNOWN_INDEX,
                                 "there is no role " + call.text(0) + "; the only one is CURRENT_USER");
                     }
                     return isShown.apply(call, object);
                 });
+    }
+
+    private static boolean isUser(Call call, int place) {
+        return List.of(call.objects().user(), String.valueOf(Oids.USER)).contains(call.text(place));
     }
 
     private static boolean isRelation(Call call, int place) {

@@ -6,16 +6,14 @@ import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
-import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,27 +25,26 @@ public final class CatalogView implements PgRelation {
     static final long PG_CLASS = 1259;
     static final long PG_CONSTRAINT = 2606;
 
-    /** Clients have these numbers in their code. */
-    private static final Map<String, Long> KNOWN_OIDS = Map.of(
-            "pg_type",
-            1247L,
-            "pg_proc",
-            1255L,
-            "pg_class",
-            PG_CLASS,
-            "pg_namespace",
-            2615L,
-            "pg_constraint",
-            PG_CONSTRAINT);
-
     private static final long FIRST_OID = 12_000;
 
     private final Definition<?> definition;
     private final long oid;
+    private final int shown;
+    private final List<ColumnDescription> columns;
+    private final List<RelationShape.Slot> slots;
 
-    CatalogView(Definition<?> definition, int number) {
+    CatalogView(RelationShape shape, Definition<?> definition, int number) {
         this.definition = definition;
-        this.oid = KNOWN_OIDS.getOrDefault(definition.name, FIRST_OID + number);
+        this.oid = shape.oid() == 0 ? FIRST_OID + number : shape.oid();
+        this.shown = shape.slots().size();
+        this.slots = Stream.concat(shape.slots().stream(), shape.systemSlots().stream())
+                .toList();
+        this.columns = slots.stream()
+                .map(slot -> definition.retyped.getOrDefault(slot.column().label(), slot.column()))
+                .toList();
+        if (!columns.stream().map(ColumnDescription::label).toList().containsAll(definition.values.keySet())) {
+            throw new IllegalStateException(shape.name() + " defines a column that relations.txt lacks");
+        }
     }
 
     static <T> Definition<T> of(String name, Function<SchemaObjects, Stream<T>> source) {
@@ -90,18 +87,24 @@ public final class CatalogView implements PgRelation {
         return namespace().text() + "." + name();
     }
 
+    /** Its columns, and then the system columns. */
     public List<ColumnDescription> descriptions() {
-        return List.copyOf(definition.columns);
+        return columns;
+    }
+
+    /** How many of its columns a star stands for. */
+    public int shown() {
+        return shown;
     }
 
     @Override
     public List<Column> columns() {
-        return definition.columns.stream().map(Column::ofView).toList();
+        return columns.stream().limit(shown).map(Column::ofView).toList();
     }
 
     /** Whether a condition on this column spares the description of other tables. */
     public boolean isKey(int column) {
-        return definition.columns.get(column).label().equals(definition.key);
+        return columns.get(column).label().equals(definition.key);
     }
 
     /**
@@ -110,7 +113,7 @@ public final class CatalogView implements PgRelation {
      * @param only the wanted value of the key column, or null. The caller still has to test its condition
      */
     public List<Tuple> rows(SqlCatalog catalog, Arguments arguments, @Nullable AttributeValue only) {
-        return definition.rows(SchemaObjects.of(catalog, arguments), only);
+        return definition.rows(slots, SchemaObjects.of(catalog, arguments), only);
     }
 
     @Override
@@ -118,13 +121,13 @@ public final class CatalogView implements PgRelation {
         return text();
     }
 
-    /** Collects the columns. Each method takes one name, or several with spaces between them for columns of the same value. */
+    /** Collects the values of the columns. Each method takes one name, or several with spaces between them for columns of the same value. */
     static final class Definition<T> {
         private final String name;
         private final String key;
         private final BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source;
-        private final List<ColumnDescription> columns = new ArrayList<>();
-        private final List<BiFunction<SchemaObjects, T, ?>> values = new ArrayList<>();
+        private final Map<String, ColumnDescription> retyped = new HashMap<>();
+        private final Map<String, BiFunction<SchemaObjects, T, ?>> values = new HashMap<>();
 
         private Definition(
                 String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
@@ -133,65 +136,38 @@ public final class CatalogView implements PgRelation {
             this.source = source;
         }
 
-        Definition<T> text(String names, Function<T, @Nullable String> value) {
-            return text(names, (objects, row) -> value.apply(row));
+        String name() {
+            return name;
         }
 
-        Definition<T> text(String names, BiFunction<SchemaObjects, T, @Nullable String> value) {
-            return add(names, SqlType.STRING, ValueForm.NONE, value);
+        Definition<T> with(String names, Function<T, ?> value) {
+            return with(names, (objects, row) -> value.apply(row));
         }
 
-        Definition<T> bigint(String names, Function<T, @Nullable Number> value) {
-            return bigint(names, (objects, row) -> value.apply(row));
+        Definition<T> with(String names, BiFunction<SchemaObjects, T, ?> value) {
+            Stream.of(names.split(" ", -1)).forEach(label -> values.put(label, value));
+            return this;
         }
 
-        Definition<T> bigint(String names, BiFunction<SchemaObjects, T, @Nullable Number> value) {
-            return add(names, SqlType.BIGINT, ValueForm.NONE, value);
-        }
-
-        Definition<T> integer(String names, Function<T, @Nullable Number> value) {
-            return add(names, SqlType.INTEGER, ValueForm.NONE, (objects, row) -> value.apply(row));
-        }
-
-        Definition<T> flag(String names, Predicate<T> value) {
-            return add(names, SqlType.BOOLEAN, ValueForm.NONE, (objects, row) -> value.test(row));
-        }
-
-        Definition<T> numbers(String names, Function<T, @Nullable List<Integer>> value) {
-            return add(names, SqlType.LIST, ValueForm.NONE.array(SqlType.INTEGER), (objects, row) -> value.apply(row));
-        }
-
-        Definition<T> as(CatalogForm form, String names, Function<T, ?> value) {
-            return add(names, form.type(), form.form(), (objects, row) -> value.apply(row));
-        }
-
-        /** Adds columns that are NULL in every row. A LIST is an array of text. */
-        Definition<T> nulls(SqlType type, String names) {
-            return add(
-                    names,
-                    type,
-                    type == SqlType.LIST ? ValueForm.NONE.array(SqlType.STRING) : ValueForm.NONE,
-                    (objects, row) -> null);
+        /** Gives columns the type that they had in release 0.4.0, where PostgreSQL has a related one. */
+        Definition<T> typed(SqlType type, String names) {
+            Stream.of(names.split(" ", -1))
+                    .forEach(label -> retyped.put(label, new ColumnDescription(label, type, null, null)));
+            return this;
         }
 
         /** Adds the three columns by which {@code information_schema} names an object. */
         Definition<T> qualified(String prefix, Function<T, @Nullable String> value) {
-            return text(prefix + "_catalog", (objects, row) -> objects.database())
-                    .text(prefix + "_schema", row -> PostgresqlSettings.SCHEMA)
-                    .text(prefix + "_name", value);
+            return with(prefix + "_catalog", (objects, row) -> value.apply(row) == null ? null : objects.database())
+                    .with(prefix + "_schema", row -> value.apply(row) == null ? null : PostgresqlSettings.SCHEMA)
+                    .with(prefix + "_name", value);
         }
 
-        private Definition<T> add(String names, SqlType type, ValueForm form, BiFunction<SchemaObjects, T, ?> value) {
-            for (String label : names.split(" ", -1)) {
-                columns.add(new ColumnDescription(label, type, null, null).withForm(form));
-                values.add(value);
-            }
-            return this;
-        }
-
-        private List<Tuple> rows(SchemaObjects objects, @Nullable AttributeValue only) {
+        private List<Tuple> rows(List<RelationShape.Slot> slots, SchemaObjects objects, @Nullable AttributeValue only) {
+            List<BiFunction<SchemaObjects, T, ?>> cells = new ArrayList<>();
+            slots.forEach(slot -> cells.add(values.getOrDefault(slot.column().label(), (any, row) -> slot.blank())));
             return source.apply(objects, only)
-                    .map(row -> new Tuple(values.stream()
+                    .map(row -> new Tuple(cells.stream()
                             .map(value -> SystemCatalog.value(value.apply(objects, row)))
                             .toArray(AttributeValue[]::new)))
                     .toList();

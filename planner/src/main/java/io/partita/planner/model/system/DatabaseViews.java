@@ -2,7 +2,6 @@ package io.partita.planner.model.system;
 
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.session.Setting;
-import io.partita.planner.model.type.SqlType;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -18,43 +17,31 @@ final class DatabaseViews {
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_namespace", objects -> Stream.of(PgNamespace.values()))
-                    .bigint("oid", PgNamespace::oid)
-                    .text("nspname", PgNamespace::text)
-                    .bigint("nspowner", schema -> Oids.USER)
-                    .nulls(SqlType.LIST, "nspacl"),
+                    .with("oid", PgNamespace::oid)
+                    .with("nspname", PgNamespace::text)
+                    .with("nspowner", schema -> Oids.USER),
             CatalogView.of("pg_database", objects -> Stream.of(PostgresqlSettings.DATABASE))
-                    .bigint("oid", name -> DATABASE_OID)
-                    .text("datname", name -> name)
-                    .bigint("datdba", name -> Oids.USER)
-                    .integer("encoding", name -> UTF8)
-                    .text("datlocprovider", name -> "c")
-                    .flag("datistemplate", name -> false)
-                    .flag("datallowconn", name -> true)
-                    .bigint("dattablespace", name -> TABLESPACE_OID)
-                    .text("datcollate datctype", name -> "C")
-                    .nulls(SqlType.STRING, "daticulocale")
-                    .nulls(SqlType.LIST, "datacl"),
+                    .with("oid", name -> DATABASE_OID)
+                    .with("datname", name -> name)
+                    .with("datdba", name -> Oids.USER)
+                    .with("encoding", name -> UTF8)
+                    .with("datlocprovider", name -> "c")
+                    .with("datconnlimit", name -> -1)
+                    .with("datallowconn", name -> true)
+                    .with("dattablespace", name -> TABLESPACE_OID)
+                    .with("datcollate datctype", name -> "C"),
             CatalogView.of("pg_tablespace", objects -> Stream.of("pg_default"))
-                    .bigint("oid", name -> TABLESPACE_OID)
-                    .text("spcname", name -> name),
-            CatalogView.of("pg_roles", objects -> Stream.of(objects.user()))
-                    .bigint("oid", name -> Oids.USER)
-                    .text("rolname", name -> name)
-                    .flag("rolinherit rolcanlogin", name -> true)
-                    .flag("rolsuper rolcreaterole rolcreatedb rolreplication rolbypassrls", name -> false)
-                    .integer("rolconnlimit", name -> -1)
-                    .nulls(SqlType.TIMESTAMPTZ, "rolvaliduntil"),
-            CatalogView.of("pg_user", objects -> Stream.of(objects.user()))
-                    .text("usename", name -> name)
-                    .bigint("usesysid", name -> Oids.USER)
-                    .flag("usecreatedb usesuper userepl usebypassrls", name -> false)
-                    .text("passwd", name -> "********")
-                    .nulls(SqlType.TIMESTAMPTZ, "valuntil")
-                    .nulls(SqlType.LIST, "useconfig"),
+                    .with("oid", name -> TABLESPACE_OID)
+                    .with("spcname", name -> name)
+                    .with("spcowner", name -> Oids.USER),
+            roles("pg_roles"),
+            roles("pg_authid"),
+            users("pg_user"),
+            users("pg_shadow"),
             CatalogView.of(
                             "pg_timezone_names",
                             objects -> ZoneId.getAvailableZoneIds().stream().sorted())
-                    .text("name", zone -> zone),
+                    .with("name", zone -> zone),
             CatalogView.of(
                             "pg_settings",
                             objects -> Setting.listed()
@@ -62,9 +49,27 @@ final class DatabaseViews {
                                     .map(each -> Map.entry(
                                             each,
                                             each.valueIn(objects.arguments().execution()))))
-                    .text("name", row -> row.getKey().name())
-                    .text("setting", Map.Entry::getValue)
-                    .text("short_desc", row -> row.getKey().description()));
+                    .with("name", row -> row.getKey().name())
+                    .with("setting", Map.Entry::getValue)
+                    .with("short_desc", row -> row.getKey().description()));
 
     private DatabaseViews() {}
+
+    private static CatalogView.Definition<String> roles(String view) {
+        return CatalogView.of(view, objects -> Stream.of(objects.user()))
+                .with("oid", name -> Oids.USER)
+                .with("rolname", name -> name)
+                .with("rolinherit rolcanlogin", name -> true)
+                .with("rolsuper rolcreaterole rolcreatedb rolreplication rolbypassrls", name -> false)
+                .with("rolconnlimit", name -> -1)
+                .with("rolpassword", name -> "********");
+    }
+
+    private static CatalogView.Definition<String> users(String view) {
+        return CatalogView.of(view, objects -> Stream.of(objects.user()))
+                .with("usename", name -> name)
+                .with("usesysid", name -> Oids.USER)
+                .with("usecreatedb usesuper userepl usebypassrls", name -> false)
+                .with("passwd", name -> "********");
+    }
 }

@@ -2,83 +2,90 @@ package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.catalog.Sequence;
-import io.partita.planner.model.type.DeclaredType;
-import io.partita.planner.model.type.Domain;
-import io.partita.planner.model.type.PostgresqlType;
+import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The views of {@code information_schema}, apart from those of {@link KeyViews}. */
+/** The views of {@code information_schema}, that describe relations and schemas. */
 final class InformationSchema {
     private record TableRow(String name, boolean isView) {}
-
-    private static final int SECOND_DIGITS = 6;
-
-    private static final Map<PostgresqlType, Integer> BITS = Map.of(
-            PostgresqlType.INT2,
-            16,
-            PostgresqlType.INT4,
-            32,
-            PostgresqlType.INT8,
-            64,
-            PostgresqlType.FLOAT4,
-            24,
-            PostgresqlType.FLOAT8,
-            53);
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.keyed("tables", "table_name", InformationSchema::tables)
                     .qualified("table", TableRow::name)
-                    .text("table_type", row -> row.isView() ? "VIEW" : "BASE TABLE"),
-            CatalogView.keyed("columns", "table_name", (objects, only) -> objects.attributes(relations(objects, only)))
+                    .with("table_type", row -> row.isView() ? "VIEW" : "BASE TABLE")
+                    .with("is_insertable_into", row -> row.isView() ? null : "YES")
+                    .with("is_typed", row -> "NO"),
+            ColumnTypeViews.described(
+                            CatalogView.keyed(
+                                    "columns",
+                                    "table_name",
+                                    (objects, only) -> objects.attributes(relations(objects, only))),
+                            row -> row)
+                    .typed(
+                            SqlType.BIGINT,
+                            "ordinal_position character_maximum_length numeric_precision numeric_scale datetime_precision")
                     .qualified("table", row -> row.relation().name())
-                    .text("column_name", row -> row.column().name())
-                    .bigint("ordinal_position", PgAttribute::number)
-                    .text("column_default", InformationSchema::byDefault)
-                    .text("is_nullable", row -> yesOrNo(row.column().isNullable()))
-                    .text("data_type", InformationSchema::dataType)
-                    .bigint("character_maximum_length", row -> size(row, SqlType.STRING, 0))
-                    .bigint("numeric_precision", InformationSchema::precision)
-                    .bigint("numeric_scale", InformationSchema::scale)
-                    .text("is_identity", row -> yesOrNo(!row.identity().isEmpty()))
-                    .text("udt_name", (objects, row) -> underlying(objects, row).name())
-                    .text("domain_name", row -> row.column().userType() instanceof Domain domain ? domain.name() : null)
-                    .text("is_generated", row -> row.column().generated() == null ? "NEVER" : "ALWAYS")
-                    .text("generation_expression", row -> row.column().generated())
-                    .bigint("datetime_precision", InformationSchema::secondDigits)
-                    .text("udt_catalog", (objects, row) -> objects.database())
-                    .text(
-                            "udt_schema",
-                            (objects, row) ->
-                                    underlying(objects, row).namespace().text())
-                    .nulls(SqlType.STRING, "collation_name"),
+                    .with("column_name", row -> row.column().name())
+                    .with("ordinal_position", PgAttribute::number)
+                    .with("column_default", InformationSchema::byDefault)
+                    .with("is_nullable", row -> yesOrNo(row.column().isNullable()))
+                    .with("is_identity", row -> yesOrNo(!row.identity().isEmpty()))
+                    .qualified("domain", ColumnTypeViews::domainOf)
+                    .with("is_generated", row -> row.column().generated() == null ? "NEVER" : "ALWAYS")
+                    .with("generation_expression", row -> row.column().generated())
+                    .with("dtd_identifier", row -> String.valueOf(row.number()))
+                    .with("is_self_referencing", row -> "NO")
+                    .with("is_updatable", row -> row.relation() instanceof PgTable ? "YES" : null)
+                    .with(
+                            "identity_generation",
+                            row -> Map.of("a", "ALWAYS", "d", "BY DEFAULT").get(row.identity())),
             CatalogView.of("sequences", SchemaObjects::sequences)
                     .qualified("sequence", Sequence::name)
-                    .text("data_type", sequence -> "bigint")
-                    .text(
+                    .with("data_type", sequence -> "bigint")
+                    .with("numeric_precision", sequence -> Long.SIZE)
+                    .with("numeric_precision_radix", sequence -> 2)
+                    .with("numeric_scale", sequence -> 0)
+                    .with(
                             "start_value",
                             sequence -> String.valueOf(sequence.limits().first()))
-                    .text(
+                    .with(
                             "minimum_value",
                             sequence -> String.valueOf(sequence.limits().min()))
-                    .text(
+                    .with(
                             "maximum_value",
                             sequence -> String.valueOf(sequence.limits().max()))
-                    .text("increment", sequence -> String.valueOf(sequence.increment()))
-                    .text("cycle_option", sequence -> yesOrNo(sequence.limits().cycles())),
+                    .with("increment", sequence -> String.valueOf(sequence.increment()))
+                    .with("cycle_option", sequence -> yesOrNo(sequence.limits().cycles())),
             CatalogView.of("views", objects -> objects.all(PgRelation.OfView.class))
                     .qualified("table", PgRelation::name)
-                    .text("view_definition", row -> row.view().writtenQuery()),
+                    .with("view_definition", row -> row.view().writtenQuery())
+                    .with("check_option", row -> "NONE")
+                    .with("is_trigger_updatable is_trigger_deletable is_trigger_insertable_into", row -> "NO"),
+            CatalogView.of(
+                            "view_table_usage",
+                            objects -> objects.all(PgRelation.OfView.class)
+                                    .flatMap(view ->
+                                            view.view().tables().stream().map(table -> Map.entry(view.name(), table))))
+                    .qualified("view", Map.Entry::getKey)
+                    .qualified("table", Map.Entry::getValue),
+            CatalogView.of("information_schema_catalog_name", objects -> Stream.of(PostgresqlSettings.DATABASE))
+                    .with("catalog_name", name -> name),
+            CatalogView.of("collations", objects -> Stream.of("default"))
+                    .with("collation_catalog", (objects, name) -> objects.database())
+                    .with("collation_schema", name -> PgNamespace.PG_CATALOG.text())
+                    .with("collation_name", name -> name)
+                    .with("pad_attribute", name -> "NO PAD"),
             CatalogView.of("schemata", objects -> Stream.of(PgNamespace.values()))
-                    .text("catalog_name", (objects, schema) -> objects.database())
-                    .text("schema_name", PgNamespace::text)
-                    .text("schema_owner", (objects, schema) -> objects.user()),
-            CatalogView.of("character_sets", objects -> Stream.of("UTF8")).text("character_set_name", name -> name));
+                    .with("catalog_name", (objects, schema) -> objects.database())
+                    .with("schema_name", PgNamespace::text)
+                    .with("schema_owner", (objects, schema) -> objects.user()),
+            CatalogView.of("character_sets", objects -> Stream.of("UTF8"))
+                    .with("character_set_name form_of_use", name -> name)
+                    .with("character_repertoire", name -> "UCS"));
 
     private InformationSchema() {}
 
@@ -86,7 +93,7 @@ final class InformationSchema {
         return truth ? "YES" : "NO";
     }
 
-    private static List<PgRelation> relations(SchemaObjects objects, @Nullable AttributeValue only) {
+    static List<PgRelation> relations(SchemaObjects objects, @Nullable AttributeValue only) {
         return objects.tablesAndViews(only, new Oids("relation"));
     }
 
@@ -103,52 +110,5 @@ final class InformationSchema {
     private static @Nullable String byDefault(SchemaObjects objects, PgAttribute row) {
         String expression = row.column().generated() == null ? row.expression() : null;
         return expression != null && objects.isOfPostgresql() ? PgText.expression(expression, false) : expression;
-    }
-
-    private static String dataType(SchemaObjects objects, PgAttribute row) {
-        PgType type = underlying(objects, row);
-        if (type.isEnum()) {
-            return "USER-DEFINED";
-        } else if (!objects.isOfPostgresql()) {
-            return DeclaredType.of(row.column().declaredType()).name().toLowerCase(Locale.ROOT);
-        }
-        return type.isArray() ? "ARRAY" : type.text(-1);
-    }
-
-    /** The type of a column, or the base of its domain. */
-    private static PgType underlying(SchemaObjects objects, PgAttribute row) {
-        return row.column().userType() instanceof Domain ? PgType.of(row.column()) : row.type(objects);
-    }
-
-    private static @Nullable Integer precision(SchemaObjects objects, PgAttribute row) {
-        PgType type = PgType.of(row.column());
-        return objects.isOfPostgresql() && !type.isArray() && BITS.containsKey(type.base())
-                ? BITS.get(type.base())
-                : size(row, SqlType.NUMBER, 0);
-    }
-
-    private static @Nullable Integer scale(SchemaObjects objects, PgAttribute row) {
-        return precision(objects, row) == null || row.column().type() == SqlType.DOUBLE
-                ? null
-                : Objects.requireNonNullElse(size(row, SqlType.NUMBER, 1), 0);
-    }
-
-    private static @Nullable Integer secondDigits(PgAttribute row) {
-        SqlType type = row.column().type();
-        return type.isTemporal()
-                ? Objects.requireNonNullElse(size(row, type, 0), type == SqlType.DATE ? 0 : SECOND_DIGITS)
-                : null;
-    }
-
-    /** A number in the parentheses of the declaration, if the column has that type. */
-    private static @Nullable Integer size(PgAttribute row, SqlType type, int place) {
-        DeclaredType alias = row.alias();
-        if (alias != null) {
-            return type == SqlType.STRING && alias.name().endsWith("BIT")
-                    ? alias.arguments().stream().findFirst().orElse(null)
-                    : null;
-        }
-        List<Integer> sizes = DeclaredType.of(row.column().declaredType()).arguments();
-        return row.column().type() == type && place < sizes.size() ? sizes.get(place) : null;
     }
 }

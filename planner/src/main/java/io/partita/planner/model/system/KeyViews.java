@@ -3,11 +3,10 @@ package io.partita.planner.model.system;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.type.CatalogForm;
-import io.partita.planner.model.type.SqlType;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,64 +23,89 @@ final class KeyViews {
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_index", objects -> objects.all(PgIndex.class))
-                    .bigint("indexrelid", PgIndex::oid)
-                    .bigint("indrelid", index -> index.owner().oid())
-                    .integer("indnatts indnkeyatts", index -> index.parts().size())
-                    .flag("indisunique", PgIndex::isUnique)
-                    .flag("indnullsnotdistinct", PgIndex::nullsAreEqual)
-                    .flag("indisprimary", PgIndex::isPrimary)
-                    .flag("indimmediate indisvalid indisready indislive", index -> true)
-                    .flag("indisexclusion indisclustered indisreplident", index -> false)
-                    .as(CatalogForm.VECTOR, "indkey", PgIndex::numbers)
-                    .as(
-                            CatalogForm.VECTOR,
+                    .with("indexrelid", PgIndex::oid)
+                    .with("indrelid", index -> index.owner().oid())
+                    .with("indnatts indnkeyatts", index -> index.parts().size())
+                    .with("indisunique", PgIndex::isUnique)
+                    .with("indnullsnotdistinct", PgIndex::nullsAreEqual)
+                    .with("indisprimary", PgIndex::isPrimary)
+                    .with("indimmediate indisvalid indisready indislive", index -> true)
+                    .with("indkey", PgIndex::numbers)
+                    .with(
                             "indcollation indclass",
                             index -> Collections.nCopies(index.parts().size(), 0))
-                    .as(CatalogForm.VECTOR, "indoption", PgIndex::options)
-                    .text("indexprs", PgIndex::expressions)
-                    .text("indpred", PgIndex::condition),
+                    .with("indoption", PgIndex::options)
+                    .with("indexprs", PgIndex::expressions)
+                    .with("indpred", PgIndex::condition),
             CatalogView.of("pg_indexes", objects -> objects.all(PgIndex.class))
-                    .text("schemaname", index -> PostgresqlSettings.SCHEMA)
-                    .text("tablename", index -> index.owner().name())
-                    .text("indexname", PgIndex::name)
-                    .nulls(SqlType.STRING, "tablespace")
-                    .text("indexdef", index -> index.definition(false)),
+                    .with("schemaname", index -> PostgresqlSettings.SCHEMA)
+                    .with("tablename", index -> index.owner().name())
+                    .with("indexname", PgIndex::name)
+                    .with("indexdef", index -> index.definition(false)),
             CatalogView.of("pg_constraint", objects -> objects.constraints().values().stream())
-                    .bigint("oid", PgConstraint::oid)
-                    .text("conname", PgConstraint::name)
-                    .bigint("connamespace", row -> PgNamespace.PUBLIC.oid())
-                    .text("contype", row -> row.kind().substring(0, 1).toLowerCase(Locale.ROOT))
-                    .flag("condeferrable", PgConstraint::isDeferrable)
-                    .flag("condeferred", PgConstraint::isDeferred)
-                    .flag("convalidated", PgConstraint::isEnforced)
-                    .bigint(
+                    .with("oid", PgConstraint::oid)
+                    .with("conname", PgConstraint::name)
+                    .with("connamespace", row -> PgNamespace.PUBLIC.oid())
+                    .with("contype", row -> row.kind().substring(0, 1).toLowerCase(Locale.ROOT))
+                    .with("condeferrable", PgConstraint::isDeferrable)
+                    .with("condeferred", PgConstraint::isDeferred)
+                    .with("convalidated", PgConstraint::isEnforced)
+                    .with(
                             "conrelid",
                             row -> row.owner() == null ? 0 : row.owner().oid())
-                    .bigint("contypid", PgConstraint::domain)
-                    .bigint(
+                    .with("contypid", PgConstraint::domain)
+                    .with(
                             "conindid",
                             row -> row.index() == null ? 0 : row.index().oid())
-                    .bigint("conparentid", row -> 0)
-                    .bigint("confrelid", row -> row.parent().map(PgTable::oid).orElse(0L))
-                    .text("confupdtype", row -> ofKey(row, key -> letter(key.onUpdate())))
-                    .text("confdeltype", row -> ofKey(row, key -> letter(key.onDelete())))
-                    .text("confmatchtype", row -> ofKey(row, key -> key.matchesFull() ? "f" : "s"))
-                    .numbers(
+                    .with("conislocal", row -> true)
+                    .with("connoinherit", row -> row.condition() == null)
+                    .with("confrelid", row -> row.parent().map(PgTable::oid).orElse(0L))
+                    .with("confupdtype", row -> ofKey(row, key -> letter(key.onUpdate())))
+                    .with("confdeltype", row -> ofKey(row, key -> letter(key.onDelete())))
+                    .with("confmatchtype", row -> ofKey(row, key -> key.matchesFull() ? "f" : "s"))
+                    .with(
                             "conkey",
                             row -> row.owner() == null ? null : row.owner().numbers(row.columns()))
-                    .numbers(
+                    .with(
                             "confkey",
                             row -> row.parent()
                                     .map(parent -> parent.numbers(row.usedColumns()))
                                     .orElse(null))
-                    .text("conbin", PgConstraint::condition),
+                    .with("conbin", PgConstraint::condition),
             CatalogView.of("table_constraints", KeyViews::ofTables)
                     .qualified("constraint", PgConstraint::name)
                     .qualified("table", row -> row.owner().name())
-                    .text("constraint_type", PgConstraint::kind)
-                    .text("is_deferrable", row -> InformationSchema.yesOrNo(row.isDeferrable()))
-                    .text("initially_deferred", row -> InformationSchema.yesOrNo(row.isDeferred()))
-                    .text("enforced", row -> InformationSchema.yesOrNo(row.isEnforced())),
+                    .with("constraint_type", PgConstraint::kind)
+                    .with("is_deferrable", row -> InformationSchema.yesOrNo(row.isDeferrable()))
+                    .with("initially_deferred", row -> InformationSchema.yesOrNo(row.isDeferred()))
+                    .with("enforced", row -> InformationSchema.yesOrNo(row.isEnforced()))
+                    .with(
+                            "nulls_distinct",
+                            row -> row.rule() instanceof TableConstraint.Unique
+                                    ? InformationSchema.yesOrNo(!row.index().nullsAreEqual())
+                                    : null),
+            CatalogView.of(
+                            "check_constraints",
+                            objects -> objects.constraints().values().stream().filter(row -> row.condition() != null))
+                    .qualified("constraint", PgConstraint::name)
+                    .with("check_clause", row -> "(" + PgText.expression(row.condition(), false) + ")"),
+            CatalogView.of(
+                            "domain_constraints",
+                            objects -> objects.constraints().values().stream()
+                                    .filter(row -> row.owner() == null)
+                                    .map(row -> Map.entry(
+                                            row.name(),
+                                            objects.type(row.domain())
+                                                    .orElseThrow()
+                                                    .name())))
+                    .qualified("constraint", Map.Entry::getKey)
+                    .qualified("domain", Map.Entry::getValue)
+                    .with("is_deferrable initially_deferred", row -> "NO"),
+            CatalogView.of(
+                            "constraint_table_usage",
+                            objects -> ofTables(objects).filter(row -> row.condition() == null))
+                    .qualified("table", KeyViews::usedTable)
+                    .qualified("constraint", PgConstraint::name),
             CatalogView.of(
                             "referential_constraints",
                             objects -> ofTables(objects)
@@ -90,32 +114,34 @@ final class KeyViews {
                     .qualified(
                             "unique_constraint",
                             row -> row.index() == null ? null : row.index().name())
-                    .text("match_option", row -> ofKey(row, key -> key.matchesFull() ? "FULL" : "NONE"))
-                    .text("update_rule", row -> ofKey(row, TableConstraint.ForeignKey::updateAction))
-                    .text("delete_rule", row -> ofKey(row, TableConstraint.ForeignKey::deleteAction)),
+                    .with("match_option", row -> ofKey(row, key -> key.matchesFull() ? "FULL" : "NONE"))
+                    .with("update_rule", row -> ofKey(row, TableConstraint.ForeignKey::updateAction))
+                    .with("delete_rule", row -> ofKey(row, TableConstraint.ForeignKey::deleteAction)),
             CatalogView.of(
                             "key_column_usage",
                             objects -> usages(objects)
                                     .filter(row -> row.constraint().condition() == null))
                     .qualified("constraint", row -> row.constraint().name())
                     .qualified("table", row -> row.constraint().owner().name())
-                    .text("column_name", row -> row.constraint().columns().get(row.place()))
-                    .integer("ordinal_position", row -> row.place() + 1)
-                    .integer("position_in_unique_constraint", KeyViews::placeInParent),
+                    .with("column_name", row -> row.constraint().columns().get(row.place()))
+                    .with("ordinal_position", row -> row.place() + 1)
+                    .with("position_in_unique_constraint", KeyViews::placeInParent),
             CatalogView.of("constraint_column_usage", KeyViews::usages)
-                    .qualified(
-                            "table",
-                            row -> row.constraint()
-                                    .foreignKey()
-                                    .map(TableConstraint.ForeignKey::parent)
-                                    .orElse(row.constraint().owner().name()))
-                    .text("column_name", Usage::usedColumn)
+                    .qualified("table", row -> usedTable(row.constraint()))
+                    .with("column_name", Usage::usedColumn)
                     .qualified("constraint", row -> row.constraint().name()));
 
     private KeyViews() {}
 
     private static Stream<PgConstraint> ofTables(SchemaObjects objects) {
         return objects.constraints().values().stream().filter(constraint -> constraint.owner() != null);
+    }
+
+    private static String usedTable(PgConstraint constraint) {
+        return constraint
+                .foreignKey()
+                .map(TableConstraint.ForeignKey::parent)
+                .orElse(constraint.owner().name());
     }
 
     private static Stream<Usage> usages(SchemaObjects objects) {

@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.TypeNames;
 import java.util.HashMap;
@@ -56,7 +57,10 @@ final class ObjectNames {
     }
 
     private Optional<Long> search(CatalogForm form, String text) {
-        List<Identifier> parts = PgText.parts(text);
+        List<Identifier> written = PgText.parts(text);
+        List<Identifier> parts = written.size() == 3 && written.get(0).text().equals(PostgresqlSettings.DATABASE)
+                ? written.subList(1, 3)
+                : written;
         if (form == CatalogForm.REGTYPE) {
             return type(text).map(PgType::oid);
         } else if (parts.isEmpty() || parts.size() > 2) {

@@ -3,6 +3,7 @@ package io.partita.planner.model.system;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -50,92 +51,94 @@ final class RelationViews {
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_class", objects -> objects.all(PgRelation.class))
-                    .bigint("oid", PgRelation::oid)
-                    .text("relname", PgRelation::name)
-                    .bigint("relnamespace", relation -> relation.namespace().oid())
-                    .text("relkind", PgRelation::kind)
-                    .bigint("relowner", relation -> Oids.USER)
-                    .bigint(
+                    .with("oid", PgRelation::oid)
+                    .with("relname", PgRelation::name)
+                    .with("relnamespace", relation -> relation.namespace().oid())
+                    .with("relkind", PgRelation::kind)
+                    .with("relowner", relation -> Oids.USER)
+                    .with(
                             "relam",
                             relation -> relation instanceof PgIndex index
                                     ? index.method().oid
                                     : ofTable(relation, table -> AccessMethod.HEAP.oid))
-                    .bigint(
+                    .with(
                             "reltuples",
                             relation -> ofTable(
                                     relation instanceof PgIndex index ? index.owner() : relation,
                                     table -> table.description().size().items()))
-                    .bigint("relpages", relation -> (bytes(relation) + PAGE_BYTES - 1) / PAGE_BYTES)
-                    .integer(
+                    .with("relpages", relation -> (bytes(relation) + PAGE_BYTES - 1) / PAGE_BYTES)
+                    .with(
                             "relchecks",
                             relation -> ofTable(
                                     relation,
                                     table -> table.rules()
                                             .all(TableConstraint.Check.class)
                                             .size()))
-                    .flag("relhasindex", relation -> relation instanceof PgTable table && table.hasIndex())
-                    .flag("relhastriggers", relation -> relation instanceof PgTable table && table.hasTriggers())
-                    .flag("relhasrules", relation -> relation instanceof PgRelation.OfView)
-                    .text("relpersistence", relation -> "p")
-                    .text("relreplident", relation -> relation instanceof PgTable ? "d" : "n")
-                    .bigint("reltype reloftype reltablespace reltoastrelid", relation -> 0)
-                    .flag(
-                            "relisshared relhassubclass relrowsecurity relforcerowsecurity relispartition",
-                            relation -> false)
-                    .nulls(SqlType.LIST, "relacl reloptions")
-                    .nulls(SqlType.STRING, "relpartbound"),
+                    .with("relhasindex", relation -> relation instanceof PgTable table && table.hasIndex())
+                    .with("relhastriggers", relation -> relation instanceof PgTable table && table.hasTriggers())
+                    .with("relhasrules", relation -> relation instanceof PgRelation.OfView)
+                    .with("relpersistence", relation -> "p")
+                    .with("relreplident", relation -> relation instanceof PgTable ? "d" : "n")
+                    .typed(SqlType.BIGINT, "reltuples relpages")
+                    .with(
+                            "relnatts",
+                            relation -> relation instanceof PgRelation.OfView
+                                    ? 0
+                                    : relation.columns().size())
+                    .with("relispopulated", relation -> true),
             CatalogView.keyed("pg_attribute", "attrelid", RelationViews::attributes)
-                    .bigint("attrelid", row -> row.attribute().relation().oid())
-                    .text("attname", row -> row.column().name())
-                    .bigint("atttypid", row -> row.type().oid())
-                    .integer("attlen", row -> row.type().length())
-                    .integer("attnum", row -> row.attribute().number())
-                    .integer("attndims", row -> row.type().isArray() ? 1 : 0)
-                    .integer("atttypmod", row -> row.attribute().modifier())
-                    .flag("attnotnull", row -> !row.column().isNullable())
-                    .flag("atthasdef", row -> row.attribute().expression() != null)
-                    .text("attidentity", row -> row.attribute().identity())
-                    .text("attgenerated", row -> row.column().generated() == null ? "" : "s")
-                    .bigint("attcollation", row -> row.type().collation())
-                    .text("attstorage", row -> row.type().storage())
-                    .text("attcompression", row -> "")
-                    .integer("attstattarget", row -> -1)
-                    .flag("attisdropped", row -> false)
-                    .flag("attislocal", row -> true)
-                    .nulls(SqlType.LIST, "attacl attoptions"),
+                    .with("attrelid", row -> row.attribute().relation().oid())
+                    .with("attname", row -> row.column().name())
+                    .with("atttypid", row -> row.type().oid())
+                    .with("attlen", row -> row.type().length())
+                    .with("attnum", row -> row.attribute().number())
+                    .with("attndims", row -> row.type().isArray() ? 1 : 0)
+                    .with("atttypmod", row -> row.attribute().modifier())
+                    .with("attnotnull", row -> !row.column().isNullable())
+                    .with("atthasdef", row -> row.attribute().expression() != null)
+                    .with("attidentity", row -> row.attribute().identity())
+                    .with("attgenerated", row -> row.column().generated() == null ? "" : "s")
+                    .with("attcollation", row -> row.type().collation())
+                    .with("attstorage", row -> row.type().storage())
+                    .with("attstattarget attcacheoff", row -> -1)
+                    .with("attislocal", row -> true),
             CatalogView.of(
                             "pg_attrdef",
                             objects -> PgAttribute.declared(objects).filter(column -> column.expression() != null))
-                    .bigint("adrelid", column -> column.relation().oid())
-                    .integer("adnum", PgAttribute::number)
-                    .text("adbin", PgAttribute::expression),
+                    .with(
+                            "oid",
+                            column -> new Oids("default")
+                                    .next(
+                                            column.relation().name(),
+                                            column.column().name()))
+                    .with("adrelid", column -> column.relation().oid())
+                    .with("adnum", PgAttribute::number)
+                    .with("adbin", PgAttribute::expression),
             CatalogView.of("pg_description", RelationViews::remarks)
-                    .bigint("objoid", Remark::oid)
-                    .bigint("classoid", Remark::catalog)
-                    .integer("objsubid", Remark::column)
-                    .text("description", Remark::text),
+                    .with("objoid", Remark::oid)
+                    .with("classoid", Remark::catalog)
+                    .with("objsubid", Remark::column)
+                    .with("description", Remark::text),
             CatalogView.of("pg_am", objects -> Stream.of(AccessMethod.values()))
-                    .bigint("oid", method -> method.oid)
-                    .text("amname", AccessMethod::text)
-                    .text("amtype", method -> method == AccessMethod.HEAP ? "t" : "i"),
+                    .with("oid", method -> method.oid)
+                    .with("amname", AccessMethod::text)
+                    .with("amtype", method -> method == AccessMethod.HEAP ? "t" : "i"),
             CatalogView.of("pg_sequence", objects -> objects.all(PgRelation.OfSequence.class))
-                    .bigint("seqrelid", row -> row.oid())
-                    .bigint("seqtypid", row -> PostgresqlType.INT8.oid())
-                    .bigint("seqstart", row -> row.sequence().limits().first())
-                    .bigint("seqincrement", row -> row.sequence().increment())
-                    .bigint("seqmax", row -> row.sequence().limits().max())
-                    .bigint("seqmin", row -> row.sequence().limits().min())
-                    .bigint("seqcache", row -> 1)
-                    .flag("seqcycle", row -> row.sequence().limits().cycles()),
+                    .with("seqrelid", row -> row.oid())
+                    .with("seqtypid", row -> PostgresqlType.INT8.oid())
+                    .with("seqstart", row -> row.sequence().limits().first())
+                    .with("seqincrement", row -> row.sequence().increment())
+                    .with("seqmax", row -> row.sequence().limits().max())
+                    .with("seqmin", row -> row.sequence().limits().min())
+                    .with("seqcache", row -> 1)
+                    .with("seqcycle", row -> row.sequence().limits().cycles()),
             CatalogView.of("pg_depend", RelationViews::ownedSequences)
-                    .bigint("classid refclassid", row -> CatalogView.PG_CLASS)
-                    .bigint("objid", OwnedSequence::oid)
-                    .integer("objsubid", row -> 0)
-                    .bigint("refobjid", row -> row.table().oid())
-                    .integer(
-                            "refobjsubid",
-                            row -> row.table().number(row.column().name()))
-                    .text(
+                    .with("classid refclassid", row -> CatalogView.PG_CLASS)
+                    .with("objid", OwnedSequence::oid)
+                    .with("objsubid", row -> 0)
+                    .with("refobjid", row -> row.table().oid())
+                    .with("refobjsubid", row -> row.table().number(row.column().name()))
+                    .with(
                             "deptype",
                             row -> new PgAttribute(row.table(), 0, row.column())
                                             .identity()
@@ -143,28 +146,36 @@ final class RelationViews {
                                     ? "a"
                                     : "i"),
             CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
-                    .text("schemaname", table -> PostgresqlSettings.SCHEMA)
-                    .text("tablename", PgTable::name)
-                    .text("tableowner", (objects, table) -> objects.user())
-                    .nulls(SqlType.STRING, "tablespace")
-                    .flag("hasindexes", PgTable::hasIndex)
-                    .flag("hasrules", table -> false)
-                    .flag("hastriggers", PgTable::hasTriggers)
-                    .flag("rowsecurity", table -> false),
+                    .with("schemaname", table -> PostgresqlSettings.SCHEMA)
+                    .with("tablename", PgTable::name)
+                    .with("tableowner", (objects, table) -> objects.user())
+                    .with("hasindexes", PgTable::hasIndex)
+                    .with("hasrules", table -> false)
+                    .with("hastriggers", PgTable::hasTriggers)
+                    .with("rowsecurity", table -> false),
             CatalogView.of("pg_views", objects -> objects.all(PgRelation.OfView.class))
-                    .text("schemaname", row -> PostgresqlSettings.SCHEMA)
-                    .text("viewname", row -> row.name())
-                    .text("viewowner", (objects, row) -> objects.user())
-                    .text("definition", row -> row.view().writtenQuery()),
-            CatalogView.of("pg_stat_user_tables", objects -> objects.all(PgTable.class))
-                    .bigint("relid", PgTable::oid)
-                    .text("schemaname", table -> PostgresqlSettings.SCHEMA)
-                    .text("relname", PgTable::name)
-                    .bigint(
-                            "n_live_tup",
-                            row -> row.table().description().size().items()));
+                    .with("schemaname", row -> PostgresqlSettings.SCHEMA)
+                    .with("viewname", row -> row.name())
+                    .with("viewowner", (objects, row) -> objects.user())
+                    .with("definition", row -> row.view().writtenQuery()),
+            CatalogView.of("pg_sequences", SchemaObjects::sequences)
+                    .with("schemaname", sequence -> PostgresqlSettings.SCHEMA)
+                    .with("sequencename", Sequence::name)
+                    .with("sequenceowner", (objects, sequence) -> objects.user())
+                    .with("data_type", sequence -> PostgresqlType.INT8.oid())
+                    .with("start_value", sequence -> sequence.limits().first())
+                    .with("min_value", sequence -> sequence.limits().min())
+                    .with("max_value", sequence -> sequence.limits().max())
+                    .with("increment_by", Sequence::increment)
+                    .with("cycle", sequence -> sequence.limits().cycles())
+                    .with("cache_size", sequence -> 1)
+                    .with("last_value", RelationViews::lastValue));
 
     private RelationViews() {}
+
+    static @Nullable Long lastValue(Sequence sequence) {
+        return sequence.taken() == 0 ? null : sequence.last();
+    }
 
     /** The store's estimate for a table or an index. */
     static long bytes(PgRelation relation) {

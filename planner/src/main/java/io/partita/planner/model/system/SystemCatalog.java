@@ -1,8 +1,10 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,9 @@ public final class SystemCatalog {
                     KeyViews.ALL,
                     TypeViews.ALL,
                     DatabaseViews.ALL,
-                    EmptyViews.ALL)
+                    ColumnTypeViews.ALL,
+                    PrivilegeViews.ALL,
+                    UsageViews.ALL)
             .flatMap(List::stream)
             .toList());
 
@@ -24,10 +28,18 @@ public final class SystemCatalog {
         return VIEWS;
     }
 
+    /** A relation without a definition is of objects that Partita does not have. */
     private static List<CatalogView> numbered(List<CatalogView.Definition<?>> definitions) {
-        return IntStream.range(0, definitions.size())
-                .mapToObj(number -> new CatalogView(definitions.get(number), number))
-                .toList();
+        Map<String, CatalogView.Definition<?>> byName =
+                definitions.stream().collect(Collectors.toMap(CatalogView.Definition::name, definition -> definition));
+        List<CatalogView> views = new ArrayList<>();
+        for (RelationShape shape : RelationShape.readAll()) {
+            views.add(new CatalogView(
+                    shape,
+                    byName.getOrDefault(shape.name(), CatalogView.of(shape.name(), objects -> Stream.empty())),
+                    views.size()));
+        }
+        return List.copyOf(views);
     }
 
     /** Converts null, a text, a whole number, a truth value, or a list of these. */

@@ -1,6 +1,5 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
@@ -15,68 +14,78 @@ import java.util.stream.Stream;
 final class TypeViews {
     private record EnumLabel(long oid, PgType type, int number, String text) {}
 
+    private static final long INTERNAL_LANGUAGE = 12;
+
     /** The routines that {@code pg_type} names, with their OIDs. There are no others in {@code pg_proc}. */
     static final Map<String, Long> ROUTINES = routines();
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_type", objects -> objects.types().stream())
-                    .bigint("oid", PgType::oid)
-                    .text("typname", PgType::name)
-                    .bigint("typnamespace", type -> type.namespace().oid())
-                    .bigint("typowner", type -> Oids.USER)
-                    .integer("typlen", PgType::length)
-                    .text("typtype", type -> type.isEnum() ? "e" : type.domain() == null ? "b" : "d")
-                    .text(
+                    .with("oid", PgType::oid)
+                    .with("typname", PgType::name)
+                    .with("typnamespace", type -> type.namespace().oid())
+                    .with("typowner", type -> Oids.USER)
+                    .with("typlen", PgType::length)
+                    .with("typtype", type -> type.isEnum() ? "e" : type.domain() == null ? "b" : "d")
+                    .with(
                             "typcategory",
                             type -> type.isArray()
                                     ? "A"
                                     : type.isEnum()
                                             ? "E"
                                             : String.valueOf(type.base().category()))
-                    .flag("typisdefined", type -> true)
-                    .text("typdelim", type -> ",")
-                    .bigint("typrelid", type -> 0)
-                    .bigint("typelem", PgType::elementOid)
-                    .bigint("typarray", PgType::arrayOid)
-                    .as(CatalogForm.REGPROC, "typinput", type -> ROUTINES.get(type.routine("in")))
-                    .as(CatalogForm.REGPROC, "typreceive", type -> ROUTINES.get(type.routine("recv")))
-                    .text("typstorage", PgType::storage)
-                    .flag(
+                    .with("typisdefined", type -> true)
+                    .with("typdelim", type -> ",")
+                    .with("typelem", PgType::elementOid)
+                    .with("typarray", PgType::arrayOid)
+                    .with("typinput", type -> ROUTINES.get(type.routine("in")))
+                    .with("typreceive", type -> ROUTINES.get(type.routine("recv")))
+                    .with("typstorage", PgType::storage)
+                    .with(
                             "typnotnull",
                             type -> type.domain() != null && type.domain().isRequired())
-                    .bigint(
+                    .with(
                             "typbasetype",
                             type -> type.domain() == null
                                     ? 0
                                     : PgType.declared(type.domain().base()).oid())
-                    .integer(
+                    .with(
                             "typtypmod",
                             type -> type.domain() == null
                                     ? -1
                                     : PgType.modifier(type.domain().base()))
-                    .bigint("typcollation", PgType::collation)
-                    .text(
+                    .with("typcollation", PgType::collation)
+                    .with(
                             "typdefault",
-                            type -> type.domain() == null ? null : type.domain().byDefault())
-                    .nulls(SqlType.LIST, "typacl"),
+                            type -> type.domain() == null ? null : type.domain().byDefault()),
             CatalogView.of("pg_enum", TypeViews::labels)
-                    .bigint("oid", EnumLabel::oid)
-                    .bigint("enumtypid", label -> label.type().oid())
-                    .integer("enumsortorder", EnumLabel::number)
-                    .text("enumlabel", EnumLabel::text),
+                    .with("oid", EnumLabel::oid)
+                    .with("enumtypid", label -> label.type().oid())
+                    .with("enumsortorder", EnumLabel::number)
+                    .typed(SqlType.INTEGER, "enumsortorder")
+                    .with("enumlabel", EnumLabel::text),
             CatalogView.of("pg_proc", objects -> ROUTINES.keySet().stream())
-                    .bigint("oid", name -> ROUTINES.get(name))
-                    .text("proname", name -> name)
-                    .bigint("pronamespace", name -> PgNamespace.PG_CATALOG.oid())
-                    .bigint("proowner", name -> Oids.USER)
-                    .text("prokind", name -> "f")
-                    .flag("proretset", name -> false)
-                    .nulls(SqlType.BIGINT, "prorettype pronargs")
-                    .nulls(SqlType.LIST, "proargtypes proallargtypes proargmodes proargnames"),
+                    .with("oid", name -> ROUTINES.get(name))
+                    .with("proname", name -> name)
+                    .with("pronamespace", name -> PgNamespace.PG_CATALOG.oid())
+                    .with("proowner", name -> Oids.USER)
+                    .with("prokind", name -> "f")
+                    .with("prolang", name -> INTERNAL_LANGUAGE)
+                    .with("prosrc", name -> name)
+                    .with("provolatile", name -> "i")
+                    .with("proparallel", name -> "s"),
+            CatalogView.of("pg_language", objects -> Stream.of("internal"))
+                    .with("oid", name -> INTERNAL_LANGUAGE)
+                    .with("lanname", name -> name)
+                    .with("lanowner", name -> Oids.USER),
             CatalogView.of("pg_collation", objects -> Stream.of("default"))
-                    .bigint("oid", name -> PgType.DEFAULT_COLLATION)
-                    .text("collname", name -> name)
-                    .bigint("collnamespace", name -> PgNamespace.PG_CATALOG.oid()));
+                    .with("oid", name -> PgType.DEFAULT_COLLATION)
+                    .with("collname", name -> name)
+                    .with("collowner", name -> Oids.USER)
+                    .with("collprovider", name -> "d")
+                    .with("collisdeterministic", name -> true)
+                    .with("collencoding", name -> -1)
+                    .with("collnamespace", name -> PgNamespace.PG_CATALOG.oid()));
 
     private TypeViews() {}
 

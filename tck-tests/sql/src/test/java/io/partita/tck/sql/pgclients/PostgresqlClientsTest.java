@@ -65,7 +65,7 @@ class PostgresqlClientsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"describe.psql", "metabase.sql", "grafana.sql", "npgsql.sql"})
+    @ValueSource(strings = {"describe.psql", "metabase.sql", "grafana.sql", "npgsql.sql", "catalog.sql", "forms.sql"})
     void psqlPrintsTheSame(String script) throws Exception {
         compare(psql(script));
     }

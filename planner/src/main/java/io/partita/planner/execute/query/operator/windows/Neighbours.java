@@ -17,7 +17,10 @@ record Neighbours(WindowCall call, RowSpool operands) implements WindowColumn {
         IntFunction<OptionalInt> distances = call.operands().size() < 2
                 ? row -> OptionalInt.of(1)
                 : WholeNumber.ofRows(
-                        call.operands().get(1), partition, 0, call.function().name());
+                        call.operands().get(1),
+                        partition,
+                        -Integer.MAX_VALUE,
+                        call.function().name());
         Candidates candidates = new Candidates(partition, call.operands().get(0), call.ignoreNulls(), operands);
         return row -> {
             OptionalInt distance = distances.apply(row);
@@ -40,9 +43,8 @@ record Neighbours(WindowCall call, RowSpool operands) implements WindowColumn {
         if (distance == 0 && !isCandidate) {
             return -1;
         }
-        return call.function() == RankingFunction.LAG
-                ? (long) candidates.before(row) - distance
-                : candidates.before(row + 1) - 1L + distance;
+        long ahead = call.function() == RankingFunction.LAG ? -distance : distance;
+        return ahead < 0 ? candidates.before(row) + ahead : candidates.before(row + 1) - 1L + ahead;
     }
 
     private AttributeValue otherwise(WindowPartition partition, int row) {

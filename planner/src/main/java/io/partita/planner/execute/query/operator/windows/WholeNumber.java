@@ -36,7 +36,8 @@ final class WholeNumber {
         }
         throw new QueryException(
                 QueryErrorCode.INVALID_VALUE,
-                where + " takes a whole number of at least " + least + ", not " + ValueJson.of(value));
+                where + " takes a whole number" + (least < 0 ? "" : " of at least " + least) + ", not "
+                        + ValueJson.of(value));
     }
 
     /** The number for each row of a partition. A constant is evaluated once. */
