@@ -12,6 +12,7 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.DemandMeter;
 import io.partita.engine.partitions.replicaset.HeldViews;
@@ -81,7 +82,8 @@ final class ThreadedCluster implements ReplicaSets, AutoCloseable {
                     meter,
                     new Participants(all, other -> false),
                     views,
-                    new WriteOrder(marks, (ranges, turn) -> WritePauses.Pause.NONE));
+                    new WriteOrder(marks, (ranges, turn) -> WritePauses.Pause.NONE),
+                    new LockQueues(System::nanoTime));
         }
     }
 

@@ -25,6 +25,7 @@ import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.keyspace.KeyPosition;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.transactions.LedgerState;
 import io.partita.engine.partitions.replicaset.Decisions;
@@ -78,7 +79,8 @@ final class CapacityBench implements AutoCloseable {
                 new DemandMeter(() -> nanos, chance),
                 Decisions.NONE,
                 new HeldViews(() -> 0, () -> {}),
-                null);
+                null,
+                new LockQueues(() -> nanos));
         CatalogChanges changes = new CatalogChanges() {
             @Override
             public void make(CatalogCommand change) {

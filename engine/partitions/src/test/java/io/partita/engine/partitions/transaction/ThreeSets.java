@@ -14,6 +14,7 @@ import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -92,7 +93,8 @@ final class ThreeSets {
                     null,
                     participants,
                     views.get(id),
-                    new WriteOrder(group, (ranges, turn) -> pause())));
+                    new WriteOrder(group, (ranges, turn) -> pause()),
+                    new LockQueues(() -> 0)));
         }
         List<IndexDefinition> indexes = List.of(
                 Samples.local("local", "n", AttributeType.N, IndexProjection.ALL),
