@@ -55,8 +55,13 @@ function statements(table) {
   ];
 }
 
-/** NoSQL Workbench allows plain JSON within maps and lists. @param {object} members @returns {import("../common/values.js").Item} */
-function completed(members) {
+/** NoSQL Workbench allows plain JSON only within maps and lists. @param {object} item @returns {import("../common/values.js").Item} */
+function completed(item) {
+  return Object.fromEntries(Object.entries(item).map(([name, value]) => [name, value instanceof Object ? withType(value) : value]));
+}
+
+/** @param {object} members @returns {import("../common/values.js").Item} */
+function withTypes(members) {
   return Object.fromEntries(Object.entries(members).map(([name, value]) => [name, withType(value)]));
 }
 
@@ -76,7 +81,7 @@ function withType(value) {
   }
   return tag === "L" && Array.isArray(content)
     ? withType(content)
-    : { M: completed(tag === "M" && content instanceof Object ? content : value) };
+    : { M: withTypes(tag === "M" && content instanceof Object ? content : value) };
 }
 
 /** @param {string} text @param {string} name for a model without one @returns {import("./script-files.js").Model} */
