@@ -65,6 +65,8 @@
     <format.since>NONE</format.since>
     <tests.compiler.level>1</tests.compiler.level>
     <tests.level>verify</tests.level>
+    <jars.kept>false</jars.kept>
+    <jars.renewed>true</jars.renewed>
     <!-- The tags of the tests that the levels ci and all add. docs/internals/development.md describes them. -->
     <tags.ci>ci,cluster,postgresql</tags.ci>
     <tags.all>extended,clients,dynalite</tags.all>
@@ -691,8 +693,8 @@
               <maven.repository>${settings.localRepository}</maven.repository>
             </systemPropertyVariables>
             <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves.
-                 The processes that tests start still verify bytecode. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+                 The processes that tests start still verify bytecode. Huge pages, which only Linux knows, spare the page faults of a new heap. -->
+            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -714,6 +716,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>${shade-plugin.version}</version>
+          <configuration>
+            <skip>${jars.kept}</skip>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.antlr</groupId>
@@ -771,6 +776,14 @@
         <assembly.skipAssembly>false</assembly.skipAssembly>
         <groups>scaled,${tags.ci}</groups>
         <excludedGroups>${tags.all}</excludedGroups>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Keeps the shaded jars that the build before has made of the same sources. -->
+      <id>again</id>
+      <properties>
+        <jars.kept>true</jars.kept>
+        <jars.renewed>false</jars.renewed>
       </properties>
     </profile>
     <profile>

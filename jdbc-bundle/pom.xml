@@ -82,7 +82,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- A second build must not begin with the classes of the first. -->
-          <forceCreation>true</forceCreation>
+          <forceCreation>${jars.renewed}</forceCreation>
         </configuration>
         <executions>
           <execution>

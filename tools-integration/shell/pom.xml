@@ -186,6 +186,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
+              <skip>${jars.kept}</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>

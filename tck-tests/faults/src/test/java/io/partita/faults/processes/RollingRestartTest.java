@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingRestartTest {
     private static final int CLIENTS = 6;
     private static final int WRITES = 200;
+    private static final int TRANSACTIONS = Level.pick(80, 200);
 
     @TempDir
     private Path directory;
@@ -93,7 +95,7 @@ class RollingRestartTest {
 
     private static void checkTransactions(ProcessCluster cluster, boolean hasSnapshots) throws Exception {
         try (TransactionLoad transactions = new TransactionLoad(cluster, 1, hasSnapshots)) {
-            transactions.awaitAnswers(WRITES);
+            transactions.awaitAnswers(TRANSACTIONS);
             transactions.check();
         }
     }

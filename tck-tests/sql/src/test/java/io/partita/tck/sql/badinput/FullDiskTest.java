@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.fixtures.Eventually;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.Prerequisite;
 import io.partita.tck.sql.estimates.Client;
 import java.io.IOException;
@@ -20,13 +21,15 @@ import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A device without room, which only root can make; skipped for everybody else. */
@@ -117,8 +120,17 @@ class FullDiskTest {
         }
     }
 
+    static Stream<Arguments> removals() {
+        return Stream.of(
+                        Arguments.of(1, "DROP TABLE items"),
+                        Arguments.of(2, "TRUNCATE items"),
+                        Arguments.of(2, "DROP TABLE items"),
+                        Arguments.of(1, "TRUNCATE items"))
+                .limit(Level.pick(2, 4));
+    }
+
     @ParameterizedTest
-    @CsvSource({"1,DROP TABLE items", "2,DROP TABLE items", "1,TRUNCATE items", "2,TRUNCATE items"})
+    @MethodSource("removals")
     void theReserveLetsATableGoAndItsSpaceReturns(int edition, String removal) throws Exception {
         assertThat(run("mount", "-o", "remount,size=200m", device.toString())).isTrue();
         String url = "jdbc:partita:file:" + device.resolve("store") + "?edition=" + edition;
