@@ -514,6 +514,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             if (!(prepared(sql, KeyColumns.NONE).query().lastPlan() instanceof Plan.CopyingOut copy)) {
                 throw SqlErrors.of(SqlState.WRONG_KIND_OF_RESULT, "copyOut takes COPY … TO STDOUT");
             }
+            CopyLoad.requireText(copy.format());
             try {
                 return new CopyOutput(copy.format(), data)
                         .write(rows(prepared(copy.query(), KeyColumns.NONE).query(), NO_PARAMETERS, begun));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.partita.tck.fixtures.Eventually;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.math.BigDecimal;
@@ -27,6 +28,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -309,6 +311,82 @@ abstract class PgjdbcContract {
         statement.execute("COMMIT");
         assertThat(statement.getWarnings().getSQLState()).isEqualTo("25P01");
         assertThat(connection.isValid(0)).isTrue();
+    }
+
+    @Test
+    void aBrokenConstraintIsNamedInTheWordsThatClientsLookFor() {
+        run(
+                connection,
+                "CREATE TABLE typed (id INT PRIMARY KEY, a TEXT, n INT CHECK (n > 0), up INT REFERENCES typed, UNIQUE (a, n))",
+                "INSERT INTO typed VALUES (1, 'it''s', 2)");
+        assertThat(broken("1", "unique", "typed_pkey")).isEqualTo("Key (id)=(1) already exists.");
+        assertThat(broken("2, 'it''s', 2", "unique", "typed_a_n_key"))
+                .isEqualTo("Key (a, n)=(it's, 2) already exists.");
+        assertThat(broken("3), (1", "unique", "typed_pkey")).isEqualTo("Key (id)=(1) already exists.");
+        broken("2, 'b', 0", "check", "typed_n_check");
+        broken("2, 'b', 1, 9", "foreign key", "typed_up_fkey");
+    }
+
+    /** Returns the detail of the error. */
+    private String broken(String values, String kind, String name) {
+        var error = catchThrowableOfType(
+                        PSQLException.class,
+                        () -> bound("INSERT INTO typed VALUES (" + values + ")").execute())
+                .getServerErrorMessage();
+        assertThat(error.getMessage()).contains("violates " + kind + " constraint \"" + name + "\"");
+        assertThat(List.of(error.getTable(), error.getConstraint())).containsExactly("typed", name);
+        return error.getDetail();
+    }
+
+    @Test
+    void aBinaryCopyLoadsWhatItHasWritten() throws Exception {
+        run(
+                connection,
+                "SET TIME ZONE 'Asia/Kolkata'",
+                "CREATE TABLE typed (id INT2 PRIMARY KEY, b BYTEA, j JSONB, a INT[], u UUID, z TIMESTAMPTZ, t TIMESTAMP, r REAL, i INTERVAL, s TEXT)");
+        assertThat(run(
+                        connection,
+                        "INSERT INTO typed VALUES (1, '\\x00ff', '{\"a\": [1]}', '{1,NULL}', gen_random_uuid(), '2024-05-17 09:30Z', '2024-05-17 09:30', 0.1, '2 days', '')",
+                        "INSERT INTO typed (id, j) VALUES (2, '\"7\"')"))
+                .isEqualTo("#1 #1");
+        String before = run(connection, "SELECT * FROM typed ORDER BY id");
+        CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        copy.copyOut("COPY typed TO STDOUT (FORMAT binary)", out);
+        run(connection, "DELETE FROM typed");
+        assertThat(copy.copyIn("COPY typed FROM STDIN BINARY", new ByteArrayInputStream(out.toByteArray()), 3))
+                .isEqualTo(2);
+        assertThat(run(connection, "SELECT * FROM typed ORDER BY id")).isEqualTo(before);
+    }
+
+    @Test
+    void aBinaryCopyHasTheBytesOfPostgresqlAndRefusesOthers() throws Exception {
+        String header = "5047434f50590aff0d0a000000000000000000";
+        String start = header + "00010000000400000007";
+        CopyManager copy = connection.unwrap(PGConnection.class).getCopyAPI();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        copy.copyOut("COPY (SELECT 7) TO STDOUT (FORMAT binary)", out);
+        copy.copyOut("COPY (SELECT id FROM notes WHERE id = 9) TO STDOUT (FORMAT binary)", out);
+        assertThat(HexFormat.of().formatHex(out.toByteArray())).isEqualTo(start + "ffff" + header + "ffff");
+        Map.of(
+                        "370a",
+                        "22P04",
+                        start + "0002",
+                        "22P04",
+                        start + "00010000000400",
+                        "22P04",
+                        start + "0001fffffff0",
+                        "22P04",
+                        start + "ffff00",
+                        "22P04",
+                        start + "0001000000050000000008",
+                        "22P03")
+                .forEach((hex, state) -> assertThatThrownBy(() -> copy.copyIn(
+                                "COPY notes (id) FROM STDIN (FORMAT binary)",
+                                new ByteArrayInputStream(HexFormat.of().parseHex(hex))))
+                        .as(hex)
+                        .hasFieldOrPropertyWithValue("SQLState", state));
+        assertThat(run(connection, "SELECT COUNT(*) FROM notes")).isEqualTo("2");
     }
 
     @Test

@@ -14,6 +14,7 @@ import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.CopyFormat;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.io.IOException;
@@ -53,7 +54,18 @@ public final class CopyLoad {
 
     /** Loads the rows, and returns their number. */
     public long run(Reader data) throws SQLException {
-        return run(data, isLarge -> {});
+        requireText(plan.format());
+        return run(new CopyReader(data, plan.format(), plan.columns()), isLarge -> {});
+    }
+
+    /** Refuses the binary format, which a reader or writer of characters cannot carry. */
+    public static void requireText(CopyFormat format) throws SQLException {
+        if (format.isBinary()) {
+            throw SqlErrors.of(
+                    new QueryException(
+                            QueryErrorCode.INVALID_VALUE,
+                            "the option FORMAT of COPY takes one of text, csv here; binary needs a client of PostgreSQL's protocol"));
+        }
     }
 
     /** What a caller does between the last line and the first write. */
@@ -63,8 +75,8 @@ public final class CopyLoad {
         void prepare(boolean isLarge) throws SQLException;
     }
 
-    /** The same with a step before the first write. */
-    public long run(Reader data, BeforeWriting step) throws SQLException {
+    /** The same for any format, with a step before the first write. */
+    public long run(CopyRows data, BeforeWriting step) throws SQLException {
         PreparedQuery insert =
                 target.prepare("INSERT INTO " + quoted(plan.table().name())
                         + plan.columns().stream().map(CopyLoad::quoted).collect(Collectors.joining(", ", " (", ")"))
@@ -92,11 +104,12 @@ public final class CopyLoad {
     }
 
     /** An entry of the batch is the values of a row, and then its line. */
-    private void read(Reader data, BoundParameters parameters, Arguments arguments, Batch rows) throws SQLException {
-        CopyReader reader = new CopyReader(data, plan.format(), plan.columns());
+    private void read(CopyRows reader, BoundParameters parameters, Arguments arguments, Batch rows)
+            throws SQLException {
+
         ColumnRules rules = ColumnRules.of(plan.table().definition());
         try {
-            for (List<@Nullable String> fields = reader.next(); fields != null; fields = reader.next()) {
+            for (List<@Nullable AttributeValue> fields = reader.next(); fields != null; fields = reader.next()) {
                 List<@Nullable AttributeValue> entry = values(fields, parameters);
                 check(entry, rules, arguments);
                 entry.add(AttributeValue.of(reader.line()));
@@ -125,11 +138,10 @@ public final class CopyLoad {
         }
     }
 
-    private List<@Nullable AttributeValue> values(List<@Nullable String> fields, BoundParameters parameters)
+    private List<@Nullable AttributeValue> values(List<@Nullable AttributeValue> fields, BoundParameters parameters)
             throws SQLException {
         for (int place = 0; place < fields.size(); place++) {
-            String field = fields.get(place);
-            parameters.set(place + 1, field == null ? null : AttributeValue.of(field), null);
+            parameters.set(place + 1, fields.get(place), null);
         }
         return new ArrayList<>(parameters.snapshot(memory));
     }

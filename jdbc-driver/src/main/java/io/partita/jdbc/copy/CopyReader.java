@@ -1,5 +1,6 @@
 package io.partita.jdbc.copy;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.planner.model.plan.CopyFormat;
@@ -12,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Splits the data of COPY FROM into rows and fields. For one thread. */
-final class CopyReader {
+public final class CopyReader implements CopyRows {
     /** An item has 400 KB, and its text at most a few characters for each byte. */
     private static final int LONGEST_ROW = 4 << 20;
 
@@ -31,20 +32,19 @@ final class CopyReader {
     private boolean isQuoted;
     private @Nullable Boolean endsWithReturns;
 
-    CopyReader(Reader input, CopyFormat format, List<String> columns) {
+    public CopyReader(Reader input, CopyFormat format, List<String> columns) {
         this.input = input;
         this.format = format;
         this.columns = columns;
     }
 
-    /** The line, from 1, on which the last row began. */
-    long line() {
+    @Override
+    public long line() {
         return line;
     }
 
-    /** The next row, with one field for each column and null for NULL; null after the last. */
-    @Nullable
-    List<@Nullable String> next() throws IOException, SQLException {
+    @Override
+    public @Nullable List<@Nullable AttributeValue> next() throws IOException, SQLException {
         List<@Nullable String> row = line == 0 ? begin() : null;
         if (row == null) {
             skipEmptyLines();
@@ -55,7 +55,12 @@ final class CopyReader {
                     + String.join(", ", columns) + "); the delimiter is "
                     + (format.delimiter() == '\t' ? "a tab" : "'" + format.delimiter() + "'"));
         }
-        return row;
+        if (row == null) {
+            return null;
+        }
+        List<@Nullable AttributeValue> values = new ArrayList<>(row.size());
+        row.forEach(text -> values.add(text == null ? null : AttributeValue.of(text)));
+        return values;
     }
 
     /** With several columns, an empty line can be no row. Returns whether there was one. */

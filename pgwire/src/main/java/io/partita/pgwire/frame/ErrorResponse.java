@@ -2,14 +2,15 @@ package io.partita.pgwire.frame;
 
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.jdbc.error.SqlErrors;
+import io.partita.jdbc.value.ScalarReading;
 import io.partita.parser.SyntaxException;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
 import java.sql.SQLException;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -25,7 +26,9 @@ public final class ErrorResponse {
     /** A client shows the place itself. */
     private static final Pattern PLACE = Pattern.compile("^line \\d+, column \\d+: |\\n.*\\n *\\^+(?=\\n|$)");
 
-    private static final Pattern CONSTRAINT = Pattern.compile("constraint \"(.*?)\" of table \"(.*)\"");
+    /** What PostgreSQL's messages call a constraint. Hibernate and Sequelize find its name after these words. */
+    private static final Map<String, String> CONSTRAINTS =
+            Map.of("23505", "unique", "23503", "foreign key", "23514", "check");
 
     private final ServerMessage kind;
     private final Map<Character, String> fields = new LinkedHashMap<>();
@@ -67,13 +70,32 @@ public final class ErrorResponse {
                 error.fields.put('M', PLACE.matcher(failure.getMessage()).replaceAll(""));
                 error.fields.put('P', String.valueOf(text.codePointCount(0, offset + position.offset()) + 1));
             }
-            Matcher constraint = CONSTRAINT.matcher(String.valueOf(cause.constraint()));
-            if (constraint.matches()) {
-                error.fields.put('n', constraint.group(1));
-                error.fields.put('t', constraint.group(2));
+        }
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof QueryException refusal && refusal.constraint() != null) {
+                error.name(refusal.constraint());
+                break;
             }
         }
         return error;
+    }
+
+    private void name(BrokenConstraint constraint) {
+        fields.put('n', constraint.name());
+        fields.put('t', constraint.table());
+        String words = CONSTRAINTS.get(fields.get('C'));
+        if (words != null) {
+            fields.put(
+                    'M',
+                    fields.get('M') + " (violates " + words + " constraint \""
+                            + ControlCharacters.escapedLines(constraint.name()) + "\")");
+        }
+        if (!constraint.duplicate().isEmpty()) {
+            String parts = String.join(", ", constraint.parts());
+            String values =
+                    constraint.duplicate().stream().map(ScalarReading::text).collect(Collectors.joining(", "));
+            fields.put('D', ControlCharacters.escapedLines("Key (" + parts + ")=(" + values + ") already exists."));
+        }
     }
 
     /** Adds a hint, which replaces the lines of the message that begin with some words. */

@@ -10,41 +10,29 @@ import io.partita.pgwire.value.ResultField;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.plan.CopyFormat;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** COPY TO STDOUT, with a message for each row. */
-final class CopyExport {
-    private CopyExport() {}
+record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox out) {
 
     /** Sends the rows, and returns their number. */
     static long send(ClientSession session, Plan.CopyingOut copy, Execution execution) throws SQLException {
         Outcome outcome = session.connection().execute(session.prepare(copy.query()), List.of(), execution);
-        StringWriter line = new StringWriter();
-        CopyOutput output = new CopyOutput(copy.format(), line);
         try (RowCursor rows = ((Outcome.Rows) outcome).cursor()) {
             List<ResultField> fields = session.shapes().of(rows.columns());
-            List<String> names = fields.stream().map(ResultField::label).toList();
-            CopyInput.announce(ServerMessage.COPY_OUT, names.size(), session.out());
-            output.header(names);
-            send(line, session.out());
-            long count = 0;
-            for (; rows.next(); count++) {
-                List<@Nullable String> values = new ArrayList<>(fields.size());
-                for (ResultField field : fields) {
-                    AttributeValue value = rows.value(values.size());
-                    values.add(Truth.isKnown(value) ? field.text(value, execution.timeZone()) : null);
-                }
-                output.row(names, values);
-                send(line, session.out());
-            }
+            CopyInput.announce(ServerMessage.COPY_OUT, copy.format(), fields.size(), session.out());
+            CopyExport export = new CopyExport(rows, fields, execution.timeZone(), session.out());
+            long count = copy.format().isBinary() ? export.binary() : export.lines(copy.format());
             session.out().signal(ServerMessage.COPY_DONE);
             return count;
         } catch (IOException impossible) {
@@ -52,7 +40,46 @@ final class CopyExport {
         }
     }
 
-    private static void send(StringWriter line, Outbox out) {
+    /** Clients rely on the header sharing a message with the first row. */
+    private long binary() throws SQLException {
+        for (long count = 0; ; count++) {
+            boolean hasRow = rows.next();
+            out.begin(ServerMessage.COPY_DATA);
+            if (count == 0) {
+                BinaryCopy.header(out);
+            }
+            if (!hasRow) {
+                out.int16(BinaryCopy.END).end();
+                return count;
+            }
+            out.int16(fields.size());
+            for (int i = 0; i < fields.size(); i++) {
+                out.value(fields.get(i).bytes(rows.value(i), true, zone));
+            }
+            out.end();
+        }
+    }
+
+    private long lines(CopyFormat format) throws IOException, SQLException {
+        StringWriter line = new StringWriter();
+        CopyOutput output = new CopyOutput(format, line);
+        List<String> names = fields.stream().map(ResultField::label).toList();
+        output.header(names);
+        flush(line);
+        long count = 0;
+        for (; rows.next(); count++) {
+            List<@Nullable String> values = new ArrayList<>(fields.size());
+            for (ResultField field : fields) {
+                AttributeValue value = rows.value(values.size());
+                values.add(Truth.isKnown(value) ? field.text(value, zone) : null);
+            }
+            output.row(names, values);
+            flush(line);
+        }
+        return count;
+    }
+
+    private void flush(StringWriter line) {
         if (!line.getBuffer().isEmpty()) {
             out.begin(ServerMessage.COPY_DATA)
                     .bytes(line.toString().getBytes(UTF_8))

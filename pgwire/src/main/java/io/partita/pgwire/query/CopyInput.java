@@ -3,19 +3,30 @@ package io.partita.pgwire.query;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.partita.jdbc.copy.CopyLoad;
+import io.partita.jdbc.copy.CopyReader;
+import io.partita.jdbc.copy.CopyRows;
 import io.partita.pgwire.frame.ClientMessage;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.frame.WireError;
+import io.partita.pgwire.value.ParameterValues;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.plan.CopyFormat;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -35,14 +46,13 @@ final class CopyInput extends InputStream {
     /** Asks the client for the rows, loads them, and returns their number. */
     static long load(ClientSession session, PreparedQuery copy, Execution execution) throws SQLException {
         CopyLoad load = session.connection().load(copy, execution);
-        announce(
-                ServerMessage.COPY_IN,
-                ((Plan.CopyingIn) copy.lastPlan()).columns().size(),
-                session.out());
-        session.out().flush();
+        Plan.CopyingIn plan = (Plan.CopyingIn) copy.lastPlan();
         CopyInput input = new CopyInput(session.socket(), execution);
+        CopyRows rows = input.rows(plan, session.shapes());
+        announce(ServerMessage.COPY_IN, plan.format(), plan.columns().size(), session.out());
+        session.out().flush();
         try {
-            return load.run(new InputStreamReader(input, UTF_8.newDecoder()), isLarge -> {
+            return load.run(rows, isLarge -> {
                 // The client can still fail the COPY after a line that marks the end of the data.
                 while (!input.isDone) {
                     input.receive();
@@ -58,13 +68,29 @@ final class CopyInput extends InputStream {
         }
     }
 
-    /** Sends CopyInResponse or CopyOutResponse for columns of text. */
-    static void announce(ServerMessage direction, int columns, Outbox out) {
-        out.begin(direction)
-                .letter('\0')
-                .int16(columns)
-                .bytes(new byte[columns * Short.BYTES])
-                .end();
+    /** Binary values have the types that a query of their columns reports. */
+    private CopyRows rows(Plan.CopyingIn plan, ResultShapes shapes) throws SQLException {
+        if (!plan.format().isBinary()) {
+            return new CopyReader(new InputStreamReader(this, UTF_8.newDecoder()), plan.format(), plan.columns());
+        }
+        SqlTable table = plan.table();
+        List<ColumnDescription> columns = plan.columns().stream()
+                .map(name -> new ColumnDescription(
+                                name, table.column(name).map(Column::type).orElse(SqlType.ANY), table.name(), name)
+                        .withForm(table.form(name)))
+                .toList();
+        return new BinaryCopy(
+                this, shapes.of(columns), new ParameterValues(Arguments.of(List.of(), Instant.EPOCH, execution)));
+    }
+
+    /** Sends CopyInResponse or CopyOutResponse. */
+    static void announce(ServerMessage direction, CopyFormat format, int columns, Outbox out) {
+        char code = format.isBinary() ? '\1' : '\0';
+        out.begin(direction).letter(code).int16(columns);
+        for (int i = 0; i < columns; i++) {
+            out.int16(code);
+        }
+        out.end();
     }
 
     @Override
@@ -74,7 +100,7 @@ final class CopyInput extends InputStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        return filled().read(target, offset, length);
+        return length == 0 ? 0 : filled().read(target, offset, length);
     }
 
     private InputStream filled() throws IOException {

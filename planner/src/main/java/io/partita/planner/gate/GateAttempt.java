@@ -193,7 +193,7 @@ final class GateAttempt {
         String state = failure.code().sqlState();
         boolean showsValues = state.startsWith("2") || failure.code() == QueryErrorCode.TYPE_MISMATCH;
         return StoreException.validation((failure.constraint() != null
-                        ? "The write breaks the " + failure.constraint()
+                        ? "The write breaks the " + failure.constraint().words()
                         : showsValues
                                 ? "The write leads to a value that a column or an index does not take"
                                 : "The rules of the table cannot be kept: " + failure.getMessage())

@@ -3,6 +3,7 @@ package io.partita.session.wire;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -20,19 +21,29 @@ public record Failure(
         Position position,
         @Nullable ErrorCode storeCode,
         String storeMessage,
-        @Nullable PostgresqlState state) {
+        @Nullable PostgresqlState state,
+        @Nullable BrokenConstraint constraint) {
     public static Failure of(QueryException failure) {
         Position position = failure.position();
         String message = String.valueOf(failure.getMessage())
                 .substring(position.equals(Position.NONE) ? 0 : (position + ": ").length());
         return failure.getCause() instanceof StoreException cause
-                ? new Failure(failure.code(), message, position, cause.code(), String.valueOf(cause.getMessage()), null)
-                : new Failure(failure.code(), message, position, null, "", failure.postgresqlState());
+                ? new Failure(
+                        failure.code(),
+                        message,
+                        position,
+                        cause.code(),
+                        String.valueOf(cause.getMessage()),
+                        null,
+                        failure.constraint())
+                : new Failure(
+                        failure.code(), message, position, null, "", failure.postgresqlState(), failure.constraint());
     }
 
     public QueryException exception() {
-        return storeCode == null
+        QueryException failure = storeCode == null
                 ? new QueryException(code, message, position).inPostgresql(state)
                 : QueryException.of(code, message, position, new StoreException(storeCode, storeMessage));
+        return failure.breaking(constraint);
     }
 }

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.request.Consumed;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.PostgresqlState;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.DrawnNumbers;
@@ -123,7 +124,9 @@ final class Revisions {
             .adding(3, SessionRequest.class, "Outline", null)
             .with(SessionRequest.Outline.class, "")
             .adding(3, Payload.class, "Outline", null)
-            .with(Payload.Outline.class, "catalog");
+            .with(Payload.Outline.class, "catalog")
+            .adding(3, Failure.class, "constraint", null)
+            .with(BrokenConstraint.class, "name table parts duplicate");
 
     private Revisions() {}
 }

@@ -35,15 +35,25 @@ final class CopyOptions {
     }
 
     CopyFormat format() {
-        boolean isCsv = choice("FORMAT", "text", List.of("text", "csv")).equals("csv");
+        String name = choice("FORMAT", "text", List.of("text", "csv", "binary"));
         String unused = choice("ENCODING", "utf8", List.of("utf8", "utf-8"));
         take("FREEZE").ifPresent(option -> binding.warnWithoutEffect(option.name()));
+        CopyFormat format = name.equals("binary") ? CopyFormat.BINARY : ofLines(name.equals("csv"));
+        if (!left.isEmpty()) {
+            throw invalid(
+                    left.values().iterator().next(),
+                    "does not apply; this direction and format take " + String.join(", ", applicable));
+        }
+        return format;
+    }
+
+    private CopyFormat ofLines(boolean isCsv) {
         char quote = isCsv ? character("QUOTE", '"', left.containsKey("DELIMITER") ? "" : ",") : '"';
         char delimiter = isCsv
                 ? character("DELIMITER", ',', String.valueOf(quote))
                 : character("DELIMITER", '\t', "\\.abcdefghijklmnopqrstuvwxyz0123456789N");
-        CopyFormat format = new CopyFormat(
-                isCsv,
+        return new CopyFormat(
+                isCsv ? CopyFormat.Kind.CSV : CopyFormat.Kind.TEXT,
                 delimiter,
                 take("NULL")
                         .map(option -> text(option, delimiter + (isCsv ? String.valueOf(quote) : "")))
@@ -54,12 +64,6 @@ final class CopyOptions {
                 isCsv && !loads ? columns("FORCE_QUOTE") : Set.of(),
                 isCsv && loads ? columns("FORCE_NOT_NULL") : Set.of(),
                 isCsv && loads ? columns("FORCE_NULL") : Set.of());
-        if (!left.isEmpty()) {
-            throw invalid(
-                    left.values().iterator().next(),
-                    "does not apply; this direction and format take " + String.join(", ", applicable));
-        }
-        return format;
     }
 
     private Optional<CopyOption> take(String name) {

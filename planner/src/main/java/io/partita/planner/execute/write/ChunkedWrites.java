@@ -167,12 +167,8 @@ final class ChunkedWrites implements AutoCloseable {
             return stop;
         }
         QueryException failure = OutdatedPlans.afterWrites(stop);
-        Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        return QueryException.of(
-                failure.code(),
-                failure.getMessage() + " (" + written + (written == 1 ? " item was " : " items were ") + verb
-                        + " before; " + again + ")",
-                cause);
+        return failure.reworded(failure.getMessage() + " (" + written + (written == 1 ? " item was " : " items were ")
+                + verb + " before; " + again + ")");
     }
 
     @Override

@@ -168,10 +168,7 @@ final class PutWriter {
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
                 throw QueryException.of(failure);
             } else if (put.conflict() == Conflict.FAIL || put.conflict() == Conflict.REPLACE) {
-                throw QueryException.of(
-                        QueryErrorCode.DUPLICATE_KEY,
-                        String.valueOf(WriteKeys.duplicate(table, item).getMessage()),
-                        failure);
+                throw WriteKeys.duplicate(table, item).causedBy(failure);
             } else if (put.update() != null && failure.item() != null) {
                 return update(put.update(), failure.item());
             }

@@ -113,8 +113,7 @@ final class RowsWriter {
         if (tried < put.items().size()) {
             text.append(", and rows from ").append(tried + 1).append(" on were not tried");
         }
-        Throwable cause = first.getCause() == null ? first : first.getCause();
-        return QueryException.of(first.code(), text.append(')').toString(), cause);
+        return first.reworded(text.append(')').toString());
     }
 
     private String done() {

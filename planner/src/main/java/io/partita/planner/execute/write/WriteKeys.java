@@ -11,10 +11,12 @@ import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.ScalarText;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -70,13 +72,18 @@ public final class WriteKeys {
 
     /** The error of a row whose primary key another one has. */
     public static QueryException duplicate(SqlTable table, Item row) {
-        String values = values(table, row);
+        String name = TableKeys.keyName(table.definition());
         return new QueryException(
-                QueryErrorCode.DUPLICATE_KEY,
-                "Duplicate primary key exists in table \"" + table.name() + "\": " + values
-                        + (table.isSqlTable()
-                                ? ", against the constraint \"" + TableKeys.keyName(table.definition()) + "\""
-                                : ""));
+                        QueryErrorCode.DUPLICATE_KEY,
+                        "Duplicate primary key exists in table \"" + table.name() + "\": " + values(table, row)
+                                + (table.isSqlTable() ? ", against the constraint \"" + name + "\"" : ""))
+                .breaking(new BrokenConstraint(
+                        name,
+                        table.name(),
+                        table.primaryKey(),
+                        table.primaryKey().stream()
+                                .map(column -> Objects.requireNonNullElse(row.get(column), AttributeValue.nullValue()))
+                                .toList()));
     }
 
     /** The primary key as a message shows it; empty if the row lacks a part of it, or if the table declares none. */

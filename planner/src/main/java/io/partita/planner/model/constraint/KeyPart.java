@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,13 +50,17 @@ public record KeyPart(
         return values;
     }
 
+    /** Its value in a row, as a message shows it. */
+    public AttributeValue shownIn(Item row) {
+        return Objects.requireNonNullElse(
+                column() == null ? value().evaluate(row, arguments()) : row.get(column()), AttributeValue.nullValue());
+    }
+
     /** Some parts and their values as messages have them: {@code (shop, code) = (1, 'a')}. */
     public static String describe(List<KeyPart> parts, Item row) {
         return parts.stream().map(KeyPart::text).collect(Collectors.joining(", ", "(", ") = "))
                 + parts.stream()
-                        .map(part -> part.column() == null
-                                ? part.value().evaluate(row, arguments())
-                                : row.get(part.column()))
+                        .map(part -> part.shownIn(row))
                         .map(KeyPart::describe)
                         .collect(Collectors.joining(", ", "(", ")"));
     }

@@ -3,6 +3,8 @@ package io.partita.planner.model.error;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.parser.syntax.Position;
+import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +14,7 @@ public final class QueryException extends RuntimeException {
 
     private final QueryErrorCode code;
     private final transient Position position;
-    private @Nullable String constraint;
+    private transient @Nullable BrokenConstraint constraint;
     private @Nullable PostgresqlState postgresqlState;
 
     public QueryException(QueryErrorCode code, String message) {
@@ -85,14 +87,27 @@ public final class QueryException extends RuntimeException {
         return postgresqlState;
     }
 
-    /** Notes the constraint that a row breaks, in words that show none of its values. */
+    /** Notes the constraint that a row breaks. */
     public QueryException breaking(String name, String table) {
-        constraint = "constraint \"" + name + "\" of table \"" + table + "\"";
+        return breaking(new BrokenConstraint(name, table, List.of(), List.of()));
+    }
+
+    public QueryException breaking(@Nullable BrokenConstraint broken) {
+        constraint = broken;
         return this;
     }
 
-    /** Those words, or null. */
-    public @Nullable String constraint() {
+    /** The same failure with a cause. */
+    public QueryException causedBy(StoreException refusal) {
+        return of(code, String.valueOf(getMessage()), refusal).breaking(constraint);
+    }
+
+    /** The same failure with a message that says more. A refusal of the store stays its direct cause. */
+    public QueryException reworded(String message) {
+        return of(code, message, Objects.requireNonNullElse(getCause(), this)).breaking(constraint);
+    }
+
+    public @Nullable BrokenConstraint constraint() {
         return constraint;
     }
 

@@ -64,8 +64,6 @@ public final class HeldViews implements AutoCloseable {
         this.onHeld = onHeld;
     }
 
-    /** The clock of the leases. */
-
     /** The failure of a read whose view is not held. */
     public static StoreException gone() {
         return new StoreException(

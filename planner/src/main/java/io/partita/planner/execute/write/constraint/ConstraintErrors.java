@@ -5,6 +5,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -18,7 +19,11 @@ public final class ConstraintErrors {
                         QueryErrorCode.DUPLICATE_KEY,
                         "duplicate value for the unique constraint \"" + constraint + "\" of table \"" + table.name()
                                 + "\": " + KeyPart.describe(key.parts(), row))
-                .breaking(constraint, table.name());
+                .breaking(new BrokenConstraint(
+                        constraint,
+                        table.name(),
+                        key.parts().stream().map(KeyPart::text).toList(),
+                        key.parts().stream().map(part -> part.shownIn(row)).toList()));
     }
 
     /** Adds the cure to a duplicate that a change of the table has found. */

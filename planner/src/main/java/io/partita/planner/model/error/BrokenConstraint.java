@@ -1,0 +1,17 @@
+package io.partita.planner.model.error;
+
+import io.partita.engine.api.item.AttributeValue;
+import java.util.List;
+
+/**
+ * The constraint that a row breaks.
+ *
+ * @param parts of a unique key; empty for other constraints
+ * @param duplicate the values of those parts, which another row has too
+ */
+public record BrokenConstraint(String name, String table, List<String> parts, List<AttributeValue> duplicate) {
+    /** Names it without any value, for a client that may not read them. */
+    public String words() {
+        return "constraint \"" + name + "\" of table \"" + table + "\"";
+    }
+}
