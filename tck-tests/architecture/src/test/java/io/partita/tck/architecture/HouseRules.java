@@ -35,6 +35,8 @@ final class HouseRules {
             "engine\\.(partitions\\.embedded|cluster\\.environment)\\.\\w+",
             "engine\\.cluster\\.node\\.SecuredNetwork",
             "engine\\.cache\\.Cache",
+            // It paces RocksDB's compactions, which run by the real time in any case, and change no entry.
+            "engine\\.storage\\.rocks\\.SpaceReclaimer",
             "planner\\.(QueryEngine|WorkerThreads)");
 
     private static final String AMBIENT_TIME_AND_CHANCE = "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(\\)"
