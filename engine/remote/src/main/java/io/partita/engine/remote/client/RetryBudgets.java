@@ -67,6 +67,11 @@ final class RetryBudgets {
         private long lastTurn;
         private long lastSlowed;
 
+        /** The gap after the first of the latest refusals in a row. Further ones may be an outage, which says nothing of the capacity. */
+        private long threshold;
+
+        private boolean isRefused;
+
         Budget(long now) {
             lastFailure = now;
             lastTurn = now;
@@ -84,8 +89,10 @@ final class RetryBudgets {
             return wait;
         }
 
+        /** As in TCP's slow start, the pace doubles up to the threshold. */
         synchronized void succeeded() {
-            gap = (long) (gap * GAP_AFTER_SUCCESS);
+            gap = Math.min((long) (gap * GAP_AFTER_SUCCESS), Math.max(threshold, gap / 2));
+            isRefused = false;
             retries = Math.min(RETRIES, retries + RETRIES_FOR_SUCCESS);
         }
 
@@ -93,6 +100,8 @@ final class RetryBudgets {
             if (gap == 0 || sentAt - lastSlowed >= 0) {
                 gap = Math.min(LONGEST_GAP_NANOS, Math.max(FIRST_GAP_NANOS, 2 * gap));
                 lastSlowed = now;
+                threshold = isRefused ? threshold : gap;
+                isRefused = true;
             }
         }
 

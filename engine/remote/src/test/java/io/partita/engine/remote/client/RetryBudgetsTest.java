@@ -29,6 +29,17 @@ final class RetryBudgetsTest {
         assertThat(List.of(budgets.takeTurn(HOT), budgets.takeTurn(HOT))).containsOnly(0L);
     }
 
+    @Test
+    void thePaceReturnsSoonAfterAnOutage() {
+        for (int i = 0; i < 30; i++) {
+            budgets.throttled(HOT, now);
+        }
+        for (int i = 0; i < 10; i++) {
+            budgets.succeeded(HOT);
+        }
+        assertThat(budgets.takeTurn(HOT)).isLessThanOrEqualTo(SECOND / 1_000);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {5, 100, 2_000})
     void thePaceFindsTheCapacityOfATable(int perSecond) {
