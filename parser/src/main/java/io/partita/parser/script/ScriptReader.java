@@ -26,10 +26,7 @@ public final class ScriptReader {
 
     /** Splits a text into its statements that are not empty. The stream reads only as far as its caller does. */
     public static Stream<Piece> statements(String text) {
-        int end = text.length();
-        while (end > 0 && "; \t\r\n".indexOf(text.charAt(end - 1)) >= 0) {
-            end--;
-        }
+        int end = text.length() - (text.endsWith(";") ? 1 : 0);
         boolean isOne = end > 0
                 && isVisibleAscii(text.charAt(0))
                 && isVisibleAscii(text.charAt(end - 1))
