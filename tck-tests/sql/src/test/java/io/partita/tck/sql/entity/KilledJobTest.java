@@ -72,7 +72,8 @@ class KilledJobTest {
             assertThat(conflicts(client)).isNotEmpty().isSubsetOf(others);
             assertTotals(client, 100);
 
-            assertThat(client.statement().executeUpdate("UNDO JOB cents")).isEqualTo(ITEMS - others.size());
+            assertThat(client.statement().executeUpdate("UNDO /*+ RATE(units 5000) */ JOB cents"))
+                    .isEqualTo(ITEMS - others.size());
             assertThat(conflicts(client)).containsExactlyInAnyOrderElementsOf(others);
             assertTotals(client, 1);
         }
