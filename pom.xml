@@ -99,6 +99,7 @@
     <jdbi.version>3.55.0</jdbi.version>
     <jline.version>4.5.0</jline.version>
     <jooq.version>3.19.40</jooq.version>
+    <schemacrawler.version>16.27.1</schemacrawler.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>

@@ -5,7 +5,7 @@
 parser grammar Definitions;
 
 create
-    : CREATE (createTable | createIndex | createView | createSequence | createType)
+    : CREATE (createTable | createIndex | createView | createSequence | createType | createDatabase)
     ;
 
 drop
@@ -13,6 +13,7 @@ drop
     | DROP INDEX CONCURRENTLY? ifExists? identifier (ON identifier | (COMMA identifier)+)? dependents?
     | DROP (VIEW | SEQUENCE) ifExists? identifier (COMMA identifier)* ifExists? dependents?
     | DROP (TYPE | DOMAIN) ifExists? identifier (COMMA identifier)* dependents?
+    | DROP DATABASE ifExists? identifier (WITH? LPAREN force=IDENTIFIER RPAREN)?
     | DROP BACKUP ifExists? STRING
     | DROP JOB ifExists? identifier
     ;
@@ -48,13 +49,25 @@ ifExists
     : IF EXISTS
     ;
 
+createDatabase
+    : DATABASE ifNotExists? identifier WITH? databaseOption*
+    ;
+
+databaseOption
+    : name=identifier LIMIT? EQUAL? (STRING | signedInteger | TRUE | FALSE | value=identifier)
+    ;
+
 // ---- tables ----
 
 createTable
-    : (CACHED | MEMORY | UNLOGGED)? TABLE ifNotExists? identifier (
-        LPAREN tableElement (COMMA tableElement)* RPAREN (COMMA? foreignOption)* withOptions?
-        | columnNames? withOptions? AS query (WITH NO? DATA)?
+    : (CACHED | MEMORY | UNLOGGED | (GLOBAL | LOCAL)? TEMPORARY_WORD)? TABLE ifNotExists? identifier (
+        LPAREN tableElement (COMMA tableElement)* RPAREN (COMMA? foreignOption)* withOptions? onCommit?
+        | columnNames? withOptions? onCommit? AS query (WITH NO? DATA)?
     )
+    ;
+
+onCommit
+    : ON COMMIT (DROP | (DELETE | IDENTIFIER) ROWS)
     ;
 
 tableElement
@@ -271,7 +284,7 @@ labelChange
 // ---- views and sequences ----
 
 createView
-    : (OR REPLACE)? TEMPORARY_VIEW? VIEW ifNotExists? identifier columnNames? AS query
+    : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query
     ;
 
 createSequence

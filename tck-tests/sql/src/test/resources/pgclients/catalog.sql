@@ -1,9 +1,9 @@
--- Every relation has PostgreSQL's columns, each of the same kind of type. The relations in the last condition are absent.
+-- Every relation has PostgreSQL's columns, each of the same kind of type. PostgreSQL has the last one in an extension.
 SELECT nspname, relname, attname,
     CASE WHEN typcategory IN ('A', 'B', 'D', 'N', 'T') THEN typcategory::text WHEN typname = 'xid' THEN 'N' ELSE 'S' END AS kind
 FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace s ON s.oid = relnamespace JOIN pg_type t ON t.oid = atttypid
 WHERE nspname IN ('pg_catalog', 'information_schema') AND relkind IN ('r', 'v') AND attnum > 0
-    AND relname NOT IN ('pg_cursors', 'pg_locks', 'pg_prepared_statements', 'pg_stat_activity', 'pg_stats')
+    AND relname <> 'pg_stat_statements'
 ORDER BY 1, 2, 3;
 -- A star leaves out the system columns.
 SELECT * FROM pg_event_trigger;

@@ -24,6 +24,10 @@ record ConnectionDump(SessionConnection connection, PartitaStatement.ProgressLis
                     SqlState.TRANSACTION_IN_PROGRESS,
                     "a dump is a transaction of its own; end this one first, and turn autocommit on");
         }
+        if (!connection.options().temporarySchema().isEmpty()) {
+            throw SqlErrors.of(
+                    SqlState.INVALID_VALUE, "temporary tables may hide those of a dump; use another connection");
+        }
         String dialect = connection.getProperty(ConnectionProperty.DIALECT);
         connection.setProperty(ConnectionProperty.DIALECT, "sql");
         // A temporary view may hide a table.

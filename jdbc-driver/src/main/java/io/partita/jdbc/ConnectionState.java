@@ -73,7 +73,7 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     @Override
     public final @Nullable String getCatalog() throws SQLException {
         requireOpen();
-        return ReportedProduct.of(dialect()).catalog();
+        return product().catalog();
     }
 
     /** Does nothing where there are no schemas, as JDBC has it. A dialect that reports one refuses any other. */
@@ -91,7 +91,7 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     @Override
     public final @Nullable String getSchema() throws SQLException {
         requireOpen();
-        return ReportedProduct.of(dialect()).schema();
+        return product().schema();
     }
 
     @Override
@@ -242,6 +242,13 @@ abstract class ConnectionState implements Connection, SelfWrapper {
                 setClientInfo(name, properties.getProperty(name));
             }
         }
+    }
+
+    abstract ReportedProduct product();
+
+    /** The name by which the registry of sessions shows the program, or null. */
+    final @Nullable String applicationName() {
+        return clientInfo.getProperty("ApplicationName");
     }
 
     private void requireOpenForClientInfo() throws SQLClientInfoException {

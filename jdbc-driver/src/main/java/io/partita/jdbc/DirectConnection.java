@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +43,27 @@ public final class DirectConnection implements AutoCloseable {
     private DirectConnection(SessionConnection connection) {
         this.connection = connection;
         this.transactions = connection.transactions();
-        transactions.servePort();
+    }
+
+    /** Checks the values that a client gives to properties. */
+    @FunctionalInterface
+    public interface SettingRules {
+        void requireAllowed(Plan.ChangingSettings plan) throws SQLException;
+    }
+
+    /** Lets the connection take the settings of PostgreSQL's port, as far as some rules allow them. */
+    public void servePort(SettingRules rules) {
+        transactions.servePort(rules);
+    }
+
+    /** Prepares a statement under the options that a supplier gives. It may ask twice. */
+    public PreparedQuery prepare(String text, Supplier<SessionOptions> options) {
+        return connection.prepareUnder(options, text);
+    }
+
+    /** What the stored names of its tables begin with. */
+    public String prefix() {
+        return connection.settings().prefix();
     }
 
     /** Connects as the driver does. */
@@ -56,7 +77,7 @@ public final class DirectConnection implements AutoCloseable {
         DirectConnection direct = new DirectConnection(new SessionConnection(
                 new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
                 ViewsFile.read(settings),
-                StoreLease.of(workspace, settings.text(ConnectionProperty.TABLE_PREFIX)),
+                StoreLease.of(workspace, settings.prefix()),
                 workspace.engine(),
                 System::nanoTime));
         // Its client has no way to resolve a commit, so only a network between this process and the items needs a
@@ -132,9 +153,9 @@ public final class DirectConnection implements AutoCloseable {
         transactions.settings().set(name, value, false, false);
     }
 
-    /** Executes SET or RESET. The caller has checked the values of properties. */
+    /** Executes SET or RESET.  */
     public void set(Plan.ChangingSettings plan, Execution execution) throws SQLException {
-        new SettingStatements(transactions, execution, true).execute(plan);
+        transactions.changeSettings(plan, execution);
     }
 
     /** The values of SET by name. They are the same object until one changes. */
@@ -173,8 +194,8 @@ public final class DirectConnection implements AutoCloseable {
         transactions.implicitCommits().warn(warnings);
     }
 
-    public void dropTemporaryViews() {
-        connection.resetTemporaryViews();
+    public void discardTemporary() {
+        connection.discardTemporary();
     }
 
     public void forgetDrawnNumbers() {

@@ -251,6 +251,14 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.CACHE_STREAMS));
     }
 
+    public void setDatabase(@Nullable String value) {
+        put(properties, ConnectionProperty.DATABASE, value);
+    }
+
+    public String getDatabase() {
+        return get(ConnectionProperty.DATABASE);
+    }
+
     public void setTablePrefix(@Nullable String value) {
         put(properties, ConnectionProperty.TABLE_PREFIX, value);
     }

@@ -2,6 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ProductVersion;
@@ -12,6 +13,7 @@ import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
 import io.partita.jdbc.open.ViewsFile;
+import io.partita.planner.model.error.QueryException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -69,6 +71,10 @@ public final class PartitaDriver implements Driver {
             int seconds = loginTimeout > 0 ? loginTimeout : DriverManager.getLoginTimeout();
             StoreLease store = TimedLogin.lease(() -> stores.lease(parsed.target()), seconds);
             try {
+                String database = parsed.settings().text(ConnectionProperty.DATABASE);
+                if (!Databases.of(store.items(), parsed.settings().prefix()).exists(database)) {
+                    throw QueryException.unknownDatabase(database);
+                }
                 return new SessionConnection(
                         parsed, ViewsFile.read(parsed.settings()), store, store.engine(parsed.settings()), nanoClock);
             } catch (RuntimeException failure) {

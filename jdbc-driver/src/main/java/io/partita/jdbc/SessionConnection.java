@@ -4,6 +4,7 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
+import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
@@ -20,6 +21,7 @@ import io.partita.jdbc.value.MemoryClob;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.TemporaryTables;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.session.DrawnNumbers;
@@ -53,6 +55,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A connection: a share of an open store, the options of its session, its transactions, and its statements. */
@@ -102,17 +105,40 @@ final class SessionConnection extends TransactedConnection {
         long rate = settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND);
         this.writePace = rate == 0 ? null : new WritePace((double) rate, nanoClock);
         this.viewsOfFile = viewsOfFile;
-        resetTemporaryViews();
+        transactions().settings().setViews(viewsOfFile, false);
     }
 
-    /** Leaves only the views of the file. */
-    void resetTemporaryViews() {
+    /** Drops the temporary tables and views, except for the views of the file. */
+    void discardTemporary() {
+        transactions().temporaryTables().discard();
         transactions().settings().setViews(viewsOfFile, transactions().isInProgress());
+        apply(transactions().settings().state().current());
     }
 
-    /** The catalog with the temporary views. */
+    /** Prepares a statement under the current options. The first CREATE TEMPORARY TABLE gives the connection its schema for them, and so changes those options. */
+    PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text) {
+        TemporaryTables temporary = transactions().temporaryTables();
+        temporary.catchUp();
+        PreparedQuery query = new PreparedQuery(this::engine, text, current.get());
+        if (!query.lastPlan().defines()
+                || !temporary.prefix().isEmpty()
+                || TemporaryTables.createdBy(query.lastPlan()).isEmpty()
+                || refusesWrites()) {
+            return query;
+        }
+        temporary.open(options);
+        apply(transactions().settings().state().current());
+        return new PreparedQuery(this::engine, text, current.get());
+    }
+
+    @Override
+    ReportedProduct product() {
+        return ReportedProduct.of(dialect()).in(engine.catalog().databases().current());
+    }
+
+    /** The catalog with the temporary tables and views. */
     SqlCatalog catalog() {
-        return engine().catalog().with(options.temporaryViews());
+        return engine().catalog().with(options);
     }
 
     // ---- what statements ask ----
@@ -135,7 +161,7 @@ final class SessionConnection extends TransactedConnection {
     @Override
     boolean mayDropAll() {
         return settings.is(ConnectionProperty.ALLOW_DROP_ALL)
-                || !settings.text(ConnectionProperty.TABLE_PREFIX).isEmpty()
+                || !settings.prefix().isEmpty()
                 || engine.catalog().isOnPartita();
     }
 
@@ -178,7 +204,7 @@ final class SessionConnection extends TransactedConnection {
     KeyedQuery prepare(@Nullable String sql, KeyColumns keys) throws SQLException {
         String text = Quoting.requireText(sql);
         try {
-            return KeyedQuery.of(new PreparedQuery(this::engine, text, options), keys, engine().catalog());
+            return KeyedQuery.of(prepareUnder(this::options, text), keys, engine().catalog());
         } catch (RuntimeException failure) {
             throw SqlErrors.in(dialect(), SqlErrors.of(failure));
         } catch (StackOverflowError tooDeep) {
@@ -233,6 +259,9 @@ final class SessionConnection extends TransactedConnection {
         }
         if (refusesWrites()) {
             shown.put(Setting.READ_ONLY, "on");
+        }
+        if (applicationName() != null) {
+            shown.put(Setting.APPLICATION, applicationName());
         }
         if (shown.isEmpty()) {
             return ofProtocol;
@@ -407,7 +436,8 @@ final class SessionConnection extends TransactedConnection {
         }
         SessionOptions next = changed.options()
                 .in(changed.timeZone())
-                .withTemporaryViews(transactions().settings().state().views());
+                .withTemporaryViews(transactions().settings().state().views())
+                .withTemporarySchema(transactions().temporaryTables().prefix());
         if (values.containsKey(Setting.LOCK_TIMEOUT)) {
             Duration wait = TimeoutText.read(values.get(Setting.LOCK_TIMEOUT));
             next = next.withTransactions(

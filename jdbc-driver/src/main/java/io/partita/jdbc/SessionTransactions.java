@@ -6,6 +6,7 @@ import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.open.StoreTarget;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.TemporaryTables;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.write.lock.ConnectionLocks;
@@ -18,6 +19,8 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SettingCall;
+import io.partita.planner.model.session.SettingChange;
 import io.partita.planner.model.session.TemporaryView;
 import io.partita.session.ExecutionScope;
 import io.partita.session.LocalTransaction;
@@ -52,11 +55,12 @@ final class SessionTransactions {
     private final QueryEngine engine;
     private final StoreTarget target;
     private final ConnectionLocks advisoryLocks;
+    private final TemporaryTables temporaryTables;
     private final LongSupplier nanoClock;
     private final ReentrantLock lock = new ReentrantLock();
     private volatile boolean autoCommit = true;
     private volatile boolean needsTokens = true;
-    private volatile boolean isOfPort;
+    private volatile DirectConnection.@Nullable SettingRules portRules;
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
@@ -96,7 +100,12 @@ final class SessionTransactions {
         this.engine = engine;
         this.advisoryLocks = engine.connectionLocks();
         this.target = target;
+        this.temporaryTables = new TemporaryTables(engine);
         this.nanoClock = nanoClock;
+    }
+
+    TemporaryTables temporaryTables() {
+        return temporaryTables;
     }
 
     SqlSession session() {
@@ -107,6 +116,38 @@ final class SessionTransactions {
 
     /** Executes a statement in the transaction, or by itself if there is none. */
     Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
+            throws SQLException {
+        followTemporaryTables(query.lastPlan());
+        Outcome outcome = dispatch(query, parameters, execution);
+        for (SettingCall call : execution.settingCalls()) {
+            changeSettings(
+                    new Plan.ChangingSettings(
+                            List.of(SettingChange.of(call.name(), call.value(), options, execution::warn)),
+                            call.isLocal(),
+                            "SET " + call.name()),
+                    execution);
+        }
+        return outcome;
+    }
+
+    private void followTemporaryTables(Plan plan) {
+        temporaryTables.catchUp();
+        temporaryTables.note(plan);
+        if (!isInProgress()) {
+            temporaryTables.endTransaction();
+        }
+    }
+
+    /** Executes SET or RESET. */
+    void changeSettings(Plan.ChangingSettings plan, Execution execution) throws SQLException {
+        DirectConnection.SettingRules rules = portRules;
+        if (rules != null) {
+            rules.requireAllowed(plan);
+        }
+        new SettingStatements(this, execution, rules != null).execute(plan);
+    }
+
+    private Outcome dispatch(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution)
             throws SQLException {
         options = execution.options();
         if (failedBy != null && !endsFailure(query.lastPlan())) {
@@ -125,7 +166,7 @@ final class SessionTransactions {
             return new Outcome.Done();
         } else if (plan instanceof Plan.ChangingSettings change) {
             query.warnings().forEach(execution::warn);
-            new SettingStatements(this, execution, isOfPort).execute(change);
+            changeSettings(change, execution);
             return new Outcome.Done();
         } else if (plan instanceof Plan.ChangingTemporaryViews change) {
             query.warnings().forEach(execution::warn);
@@ -133,6 +174,10 @@ final class SessionTransactions {
                     TemporaryView.changed(settings.state().views(), change.dropped(), change.created()),
                     isInProgress());
             return new Outcome.Done();
+        } else if (plan instanceof Plan.OfDatabase && isInProgress()) {
+            throw SqlErrors.of(
+                    SqlState.TRANSACTION_IN_PROGRESS,
+                    "CREATE DATABASE and DROP DATABASE cannot run inside a transaction block; send the statement by itself, with autocommit");
         } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
             throw SqlErrors.of(
                     SqlState.NO_TRANSACTION,
@@ -161,6 +206,7 @@ final class SessionTransactions {
         options = execution.options();
         requireNoFailure();
         advisoryLocks.requireHeld();
+        followTemporaryTables(query.lastPlan());
         if (query.plan().defines() && !draftsDefinitions()) {
             return define(
                     query,
@@ -474,8 +520,8 @@ final class SessionTransactions {
     // ---- ending ----
 
     /** Says that the connection serves a client of PostgreSQL's port. */
-    void servePort() {
-        isOfPort = true;
+    void servePort(DirectConnection.SettingRules rules) {
+        portRules = rules;
     }
 
     /** Says that no commit will be sent again or resolved. */
@@ -485,7 +531,11 @@ final class SessionTransactions {
 
     /** Commits what there is to commit. Whatever comes of it, the transaction is over. */
     void commit() throws SQLException {
-        commit(true);
+        try {
+            commit(true);
+        } finally {
+            temporaryTables.endTransaction();
+        }
         implicit.endBlock();
     }
 
@@ -554,6 +604,7 @@ final class SessionTransactions {
     void rollback() {
         discard();
         settings.endTransaction(false, options);
+        temporaryTables.endTransaction();
         implicit.noteRollback();
         implicit.endBlock();
         failedBy = null;
@@ -586,6 +637,7 @@ final class SessionTransactions {
             isClosed = true;
             rollback();
             advisoryLocks.close();
+            temporaryTables.discard();
             session.close();
         } finally {
             lock.unlock();

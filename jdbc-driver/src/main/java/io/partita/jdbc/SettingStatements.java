@@ -8,6 +8,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.SettingChange;
+import io.partita.session.client.RemoteSession;
 import java.sql.SQLException;
 import java.util.EnumSet;
 import java.util.List;
@@ -57,6 +58,13 @@ record SettingStatements(SessionTransactions transactions, Execution execution, 
                                         + " can be set only on PostgreSQL's port; use the properties of the connection, setReadOnly or setTransactionIsolation");
                     }
                     keep(change, plan.isLocal());
+                }
+                case OF_SESSION -> {
+                    if (isOfPort || transactions.session() instanceof RemoteSession) {
+                        keep(change, plan.isLocal());
+                    } else {
+                        execution.warn(Execution.Warning.withoutEffect(plan.text()));
+                    }
                 }
                 case OF_CONNECTION -> keep(change, plan.isLocal());
                 case OF_TRANSACTION -> setMode(change);

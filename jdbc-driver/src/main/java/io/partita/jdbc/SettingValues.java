@@ -3,6 +3,7 @@ package io.partita.jdbc;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.TemporaryView;
 import java.util.HashMap;
 import java.util.List;
@@ -68,6 +69,7 @@ final class SettingValues {
     private static Map<String, String> with(Map<String, String> values, String name, @Nullable String value) {
         Map<String, String> changed = new HashMap<>(values);
         changed.compute(name, (same, old) -> value);
+        Setting.requireFew(changed.size());
         return Map.copyOf(changed);
     }
 

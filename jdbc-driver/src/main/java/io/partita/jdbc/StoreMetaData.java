@@ -78,7 +78,7 @@ final class StoreMetaData extends EmptyListings {
 
     @Override
     protected ReportedProduct product() {
-        return ReportedProduct.of(connection.dialect());
+        return connection.product();
     }
 
     @Override

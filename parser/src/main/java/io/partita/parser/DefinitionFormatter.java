@@ -256,4 +256,13 @@ final class DefinitionFormatter {
         numbering(alter.numbering());
         sql.addIf(sql.length() == start, " NO CACHE");
     }
+
+    void createDatabase(Statement.CreateDatabase create) {
+        sql.add("CREATE DATABASE ")
+                .addIf(create.ifNotExists(), "IF NOT EXISTS ")
+                .name(create.database());
+        create.options()
+                .forEach(option ->
+                        sql.add(" ").name(option.name()).add(" = " + StatementFormatter.format(option.value())));
+    }
 }

@@ -26,10 +26,6 @@ final class SessionFormatter {
         }
     }
 
-    static void setFromParameter(Statement.SetFromParameter call, SqlText sql) {
-        sql.add("SELECT set_config('" + call.name().replace("'", "''") + "', $1, " + call.isLocal() + ")");
-    }
-
     static void show(Statement.ShowSetting show, SqlText sql) {
         nameOrAll(show.name(), sql.add("SHOW "));
     }

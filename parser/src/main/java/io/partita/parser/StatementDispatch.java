@@ -200,6 +200,15 @@ final class StatementDispatch {
                         (f, drop) -> f.sql.add("DROP JOB ")
                                 .addIf(drop.ifExists(), "IF EXISTS ")
                                 .name(drop.job()))
+                .on(
+                        Statement.CreateDatabase.class,
+                        (f, create) -> f.formatters.definitions().createDatabase(create))
+                .on(
+                        Statement.DropDatabase.class,
+                        (f, drop) -> f.sql.add("DROP DATABASE ")
+                                .addIf(drop.ifExists(), "IF EXISTS ")
+                                .name(drop.database())
+                                .addIf(drop.forces(), " WITH (FORCE)"))
                 .on(Statement.UndoJob.class, StatementDispatch::undo)
                 .on(Statement.ShowReport.class, StatementDispatch::showReport)
                 .on(Statement.CreateBackup.class, StatementDispatch::backup)
@@ -221,7 +230,6 @@ final class StatementDispatch {
                         Begin.class,
                         (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()) + access(begin.readOnly())))
                 .on(Statement.SetSettings.class, (f, set) -> SessionFormatter.set(set, f.sql))
-                .on(Statement.SetFromParameter.class, (f, call) -> SessionFormatter.setFromParameter(call, f.sql))
                 .on(Statement.ShowSetting.class, (f, show) -> SessionFormatter.show(show, f.sql))
                 .on(Statement.DeclareCursor.class, (f, declare) -> SessionFormatter.declare(declare, f.sql))
                 .on(Statement.FetchCursor.class, (f, fetch) -> SessionFormatter.fetch(fetch, f.sql))

@@ -599,7 +599,8 @@ final class RandomStatements {
         return dice.pick(new Statement[] {
             new Statement.SetSettings(
                     List.of(new Statement.SettingValue("timezone", dice.maybe(50, () -> name))), dice.chance(30), NONE),
-            new Statement.SetFromParameter("search_path", dice.chance(50), NONE),
+            new Statement.CreateDatabase(dice.chance(50), dice.name(), List.of(), NONE),
+            new Statement.DropDatabase(dice.chance(50), dice.name(), dice.chance(50), NONE),
             new Statement.ShowSetting(dice.maybe(50, () -> "partita.edition"), NONE),
             new Statement.DeclareCursor(name, dice.chance(50), "SELECT 1", NONE),
             new Statement.FetchCursor(name, dice.chance(50) ? 7 : Long.MAX_VALUE, dice.chance(50), NONE),

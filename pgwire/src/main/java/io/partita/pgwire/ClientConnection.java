@@ -14,11 +14,14 @@ import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.signin.Entrance;
 import io.partita.pgwire.signin.Startup;
 import io.partita.planner.model.error.QueryException;
+import io.partita.session.registry.SessionEntry;
 import io.partita.session.service.Sessions;
 import io.partita.session.service.WatchedSession;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -69,15 +72,18 @@ final class ClientConnection implements WatchedSession {
     private void serve(Startup.Login login, Runnable signedIn) throws SQLException {
         Sessions sessions = options.entrance().sessions();
         try {
-            Entrance.SignedIn client = options.entrance().signIn(socket, login.user(), this, signedIn);
-            try (DirectConnection connection = client.connection();
+            Entrance.SignedIn client = options.entrance().signIn(socket, login, this, signedIn);
+            try (SessionEntry entry = sessions.registry().enter(key.process(), client.origin(), this);
+                    DirectConnection connection = client.connection();
                     QueryLoop queries = new QueryLoop(
                             socket,
                             connection,
                             new ClientSettings(
                                     connection,
                                     options.costs(),
-                                    asked -> sessions.granted(asked).withUser(client.user())))) {
+                                    asked -> sessions.granted(asked)
+                                            .withUser(client.origin().user())),
+                            entry)) {
 
                 isKeyValid = client.isValid();
                 loop = queries;
@@ -88,7 +94,7 @@ final class ClientConnection implements WatchedSession {
                         .int32(key.process())
                         .int32(key.key())
                         .end();
-                queries.start(key.process(), login.settings());
+                queries.start(key.process(), login.database(), login.settings());
                 do {
                     look();
                 } while (queries.answerNext());
@@ -119,10 +125,27 @@ final class ClientConnection implements WatchedSession {
     }
 
     void cancel(Startup.CancelRequest request) {
+        if (request.equals(key)) {
+            cancel();
+        }
+    }
+
+    @Override
+    public void cancel() {
         QueryLoop queries = loop;
-        if (queries != null && request.equals(key)) {
+        if (queries != null) {
             queries.cancel();
         }
+    }
+
+    @Override
+    public List<Map<String, Object>> cursors() {
+        return Objects.requireNonNull(loop).cursors();
+    }
+
+    @Override
+    public List<Map<String, Object>> preparedStatements() {
+        return Objects.requireNonNull(loop).preparedStatements();
     }
 
     /** Ends the connection of a client that has stalled, or has left during a long statement. */

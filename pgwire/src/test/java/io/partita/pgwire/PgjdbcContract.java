@@ -78,6 +78,19 @@ abstract class PgjdbcContract {
         connection.close();
     }
 
+    @Test
+    void aResultNamesItsTableAndCanBeUpdated() throws SQLException {
+        try (Statement statement = connection.createStatement(ResultSet.TYPE_FORWARD_ONLY, ResultSet.CONCUR_UPDATABLE);
+                ResultSet row = statement.executeQuery("SELECT body, id FROM notes WHERE id = 1")) {
+            assertThat(row.getMetaData().getTableName(1)).isEqualTo("notes");
+            assertThat(row.getMetaData().isNullable(2)).isEqualTo(ResultSetMetaData.columnNoNulls);
+            row.next();
+            row.updateString(1, "edited");
+            row.updateRow();
+        }
+        assertThat(run(connection, "SELECT body FROM notes WHERE id = 1")).isEqualTo("edited");
+    }
+
     private void reconnect(String properties) throws SQLException {
         connection.close();
         connection = connect(properties);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.session.SessionRules;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
@@ -49,22 +50,26 @@ final class ServedPorts implements AutoCloseable {
     private final PartitaServer server;
 
     ServedPorts() {
-        this(Authentication.NONE, 100);
+        this(Authentication.NONE, SessionRules.of(100));
     }
 
-    ServedPorts(Authentication authentication, int maxSessions) {
+    ServedPorts(Authentication authentication, SessionRules rules) {
         logger.addHandler(handler);
         RequestLog requests = new RequestLog(InstantSource.system(), line -> log.writeBytes(line.getBytes(UTF_8)));
         try {
             server = PartitaServer.open(
                     store,
                     ServerOptions.builder(ANY_PORT, authentication)
-                            .maxSessions(maxSessions)
+                            .sessions(rules)
                             .observer(authentication == Authentication.NONE ? Observer.NONE : requests)
                             .build());
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    ItemStore store() {
+        return store;
     }
 
     String url() {
@@ -76,7 +81,7 @@ final class ServedPorts implements AutoCloseable {
     }
 
     Entrance gateway(Map<String, String> properties, boolean asksForKeys) throws SQLException {
-        GatewayEntrance gateway = new GatewayEntrance(url(), properties, asksForKeys, 100);
+        GatewayEntrance gateway = new GatewayEntrance(url(), properties, asksForKeys, SessionRules.of(100));
         gateways.add(gateway);
         return gateway;
     }
@@ -108,7 +113,7 @@ final class ServedPorts implements AutoCloseable {
             throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://127.0.0.1:" + listener.address().getPort()
-                        + "/any?connectTimeout=120&sslResponseTimeout=120000&" + properties,
+                        + "/partita?connectTimeout=120&sslResponseTimeout=120000&" + properties,
                 user,
                 password);
     }

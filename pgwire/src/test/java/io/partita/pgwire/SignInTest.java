@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.partita.engine.api.session.SessionRules;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.access.SignedAuthentication;
 import io.partita.engine.server.http.Certificates;
@@ -65,7 +66,7 @@ class SignInTest {
                 .attach("reader", "read-only")
                 .addKey("reader", reader));
         identities = LiveIdentities.open(file, ServerOptions.ACCOUNT);
-        ports = new ServedPorts(new SignedAuthentication(identities, InstantSource.system(), null), 4);
+        ports = new ServedPorts(new SignedAuthentication(identities, InstantSource.system(), null), SessionRules.of(4));
     }
 
     @AfterEach
@@ -193,7 +194,7 @@ class SignInTest {
                 "jdbc:partita:mem:x",
                 ports.url() + "&user=a&password=b",
                 ports.url() + "&user=&password=&sessionToken=")) {
-            assertThatThrownBy(() -> new GatewayEntrance(url, Map.of(), true, 1))
+            assertThatThrownBy(() -> new GatewayEntrance(url, Map.of(), true, SessionRules.of(1)))
                     .hasMessageContaining("--no-auth");
         }
     }

@@ -147,6 +147,11 @@ public final class PreparedQuery {
         return engine.catalog().capabilities();
     }
 
+    /** The text without its values, by which the registry counts the statement. */
+    public String maskedText() {
+        return compiled.maskedText();
+    }
+
     public Source source() {
         return new Source(text, options, returned, times);
     }

@@ -4,6 +4,8 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.request.RequestToken;
+import io.partita.engine.api.scope.Databases;
+import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
@@ -52,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 public final class QueryEngine implements AutoCloseable {
     private final ItemStore store;
     private final SqlCatalog catalog;
+    private final Databases databases;
     private final StatementCompiler compiler;
     private final Transactions transactions;
     private final PlanExecutor executor;
@@ -62,32 +65,61 @@ public final class QueryEngine implements AutoCloseable {
 
     /** The query layer over a store, with the system's clock and workers of its own. */
     public QueryEngine(ItemStore store) {
-        this(store, null);
+        this(store, null, "");
     }
 
     /**
-     * The same with a cache.
+     * The same for the tables with a prefix, which may be empty, and with a cache.
      *
      * @param store keeps the cache up to date, and does not read from it
      * @param cached answers the queries that are neither consistent nor part of a write or transaction; null for no cache
      */
-    public QueryEngine(ItemStore store, @Nullable ItemStore cached) {
-        this(store, cached, InstantSource.system(), new WorkerThreads());
+    public QueryEngine(ItemStore store, @Nullable ItemStore cached, String prefix) {
+        this(
+                PrefixedStore.of(store, prefix),
+                cached == null ? null : PrefixedStore.of(cached, prefix),
+                Databases.of(store, prefix),
+                InstantSource.system(),
+                new WorkerThreads());
     }
 
-    private QueryEngine(ItemStore store, @Nullable ItemStore cached, InstantSource clock, WorkerThreads threads) {
-        this(store, cached, clock, System::nanoTime, threads.workers(), threads::schedule, threads::stop, null);
+    private QueryEngine(
+            ItemStore store,
+            @Nullable ItemStore cached,
+            Databases databases,
+            InstantSource clock,
+            WorkerThreads threads) {
+        this(
+                store,
+                cached,
+                databases,
+                clock,
+                System::nanoTime,
+                threads.workers(),
+                threads::schedule,
+                threads::stop,
+                null);
         threads.workers().executor().execute(WarmUp::once);
     }
 
     /** The query layer over a store, with a clock and workers that are the caller's. It renews no leases of locks. */
     public QueryEngine(ItemStore store, InstantSource clock, Workers workers) {
-        this(store, null, clock, () -> clock.millis() * 1_000_000, workers, (delay, task) -> {}, () -> {}, null);
+        this(
+                store,
+                null,
+                Databases.of(store, ""),
+                clock,
+                () -> clock.millis() * 1_000_000,
+                workers,
+                (delay, task) -> {},
+                () -> {},
+                null);
     }
 
     private QueryEngine(
             ItemStore impatient,
             @Nullable ItemStore cached,
+            Databases databases,
             InstantSource clock,
             LongSupplier nanoTime,
             Workers workers,
@@ -95,6 +127,7 @@ public final class QueryEngine implements AutoCloseable {
             Runnable stopWorkers,
             @Nullable Transaction ofDraft) {
         this.store = impatient;
+        this.databases = databases;
         ItemStore store = new PatientStore(impatient, workers.pause());
         this.catalog = new SqlCatalog(store, clock, workers.executor(), new Upper(UUID::randomUUID, clock, nanoTime));
         this.compiler = new StatementCompiler(catalog);
@@ -203,7 +236,15 @@ public final class QueryEngine implements AutoCloseable {
     /** A query layer with the same workers over the store of a draft. It needs no closing. */
     QueryEngine over(ItemStore other, Transaction ofDraft) {
         return new QueryEngine(
-                other, null, clock, catalog.leases()::nanoTime, workers, (delay, task) -> {}, () -> {}, ofDraft);
+                other,
+                null,
+                databases,
+                clock,
+                catalog.leases()::nanoTime,
+                workers,
+                (delay, task) -> {},
+                () -> {},
+                ofDraft);
     }
 
     StatementCompiler compiler() {
@@ -254,6 +295,11 @@ public final class QueryEngine implements AutoCloseable {
         @Override
         public Leases<String> leases() {
             return leases;
+        }
+
+        @Override
+        public Databases databases() {
+            return databases;
         }
 
         @Override

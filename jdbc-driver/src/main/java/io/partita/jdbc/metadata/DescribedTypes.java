@@ -59,6 +59,20 @@ public final class DescribedTypes {
         return null;
     }
 
+    /** The number, from 1, that the column of a result has in its table; 0 if it is computed, undeclared or of a view. */
+    public int numberInTable(ColumnDescription column) {
+        return column.table() == null
+                        || column.attribute() == null
+                        || column.source() != null
+                        || !catalog.hasTable(column.table())
+                ? 0
+                : catalog.table(column.table()).columns().stream()
+                                .map(Column::name)
+                                .toList()
+                                .indexOf(column.attribute())
+                        + 1;
+    }
+
     private List<ColumnDescription> allColumns(SqlTable table) {
         return catalog.samples().describe(table).columns().stream()
                 .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())

@@ -6,6 +6,7 @@ import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;
@@ -53,7 +54,7 @@ public final class KeyListings {
             rows.add(new @Nullable Object[] {
                 null,
                 null,
-                table == null ? tableName : table.name(),
+                table == null ? tableName : StoredNames.shown(table.name()),
                 key.get(i),
                 i + 1,
                 table == null ? tableName + "_pkey" : keyName(table)
@@ -134,7 +135,7 @@ public final class KeyListings {
                 rows.add(new @Nullable Object[] {
                     null,
                     null,
-                    table.name(),
+                    StoredNames.shown(table.name()),
                     !unique,
                     null,
                     name,
@@ -187,11 +188,11 @@ public final class KeyListings {
             rows.add(new @Nullable Object[] {
                 null,
                 null,
-                key.parent(),
+                StoredNames.shown(key.parent()),
                 key.referenced().get(i),
                 null,
                 null,
-                child.name(),
+                StoredNames.shown(child.name()),
                 key.columns().get(i),
                 i + 1,
                 rule(key.updateAction()),

@@ -1,5 +1,6 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.session.SessionOptions;
@@ -26,12 +27,17 @@ public record ReportedProduct(
     private static final ReportedProduct POSTGRESQL = new ReportedProduct(
             PostgresqlSettings.PRODUCT,
             new ProductVersion(PostgresqlSettings.VERSION, PostgresqlSettings.MAJOR_VERSION, 0),
-            PostgresqlSettings.DATABASE,
+            Databases.DEFAULT,
             PostgresqlSettings.SCHEMA,
             true);
 
     public static ReportedProduct of(SessionOptions.Dialect dialect) {
         return dialect.has(Meaning.POSTGRESQL_METADATA) ? POSTGRESQL : PARTITA;
+    }
+
+    /** The same for a connection to some database. */
+    public ReportedProduct in(String database) {
+        return catalog == null ? this : new ReportedProduct(name, version, database, schema, foldsNames);
     }
 
     /** Whether the arguments of a listing select the tables. */

@@ -7,12 +7,15 @@ import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -24,6 +27,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -100,7 +104,16 @@ public final class TableListings {
             boolean hasRemarks) {
         if (wanted.contains(type)) {
             names.forEach(name -> rows.add(new @Nullable Object[] {
-                null, null, name, type, hasRemarks ? comment(name) : null, null, null, null, null, null
+                null,
+                null,
+                StoredNames.shown(name),
+                type,
+                hasRemarks ? comment(name) : null,
+                null,
+                null,
+                null,
+                null,
+                null
             }));
         }
     }
@@ -123,7 +136,7 @@ public final class TableListings {
                                 + "\" are not listed, because this user may not scan it; allow dynamodb:Scan, or declare the columns");
             }
             rows.addAll(rows(
-                    table.name(),
+                    StoredNames.shown(table.name()),
                     table.columns(),
                     table.description().definition().columns(),
                     columnNames));
@@ -255,7 +268,8 @@ public final class TableListings {
     private List<String> tables(SearchPattern names) {
         try {
             return catalog.tableNames().stream()
-                    .filter(name -> names.matches(name)
+                    .filter(name -> names.matches(StoredNames.shown(name))
+                            || names.matches(name)
                             || (matchesFolded(names, name)
                                     && find(name)
                                             .filter(TableListings::ignoresCase)
@@ -287,7 +301,10 @@ public final class TableListings {
     /** The table of exactly this name; it may be dropped between its listing and its description. */
     private Optional<SqlTable> find(@Nullable String name) {
         try {
-            return name == null ? Optional.empty() : Optional.of(catalog.table(name));
+            return name == null
+                    ? Optional.empty()
+                    : Optional.of(catalog.table(Objects.requireNonNullElse(
+                            catalog.temporaryTable(new Identifier(name, true, Position.NONE)), StoredNames.of(name))));
         } catch (QueryException refused) {
             if (refused.code() == QueryErrorCode.UNKNOWN_TABLE) {
                 return Optional.empty();

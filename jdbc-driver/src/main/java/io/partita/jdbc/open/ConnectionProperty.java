@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
@@ -179,6 +180,11 @@ public enum ConnectionProperty {
             "decimal",
             "decimal|numeric",
             "The JDBC type of exact numbers in metadata. DBeaver needs numeric, because it rounds text for a DECIMAL column."),
+    DATABASE(
+            "database",
+            Databases.DEFAULT,
+            Allowed.ANY_TEXT,
+            "The database of the connection, which CREATE DATABASE has created."),
     TABLE_PREFIX(
             "tablePrefix",
             "",
@@ -386,6 +392,7 @@ public enum ConnectionProperty {
                 || this == VIEWS_FILE
                 || this == WRITE_UNITS_PER_SECOND
                 || this == TABLE_PREFIX
+                || this == DATABASE
                 || EnumSet.range(THROTTLE, CACHE_QUERY_SECONDS).contains(this)
                 || EnumSet.range(USER, RETRIES).contains(this);
     }

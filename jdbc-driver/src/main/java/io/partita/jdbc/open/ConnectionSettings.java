@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.session.Meaning;
@@ -92,6 +93,11 @@ public final class ConnectionSettings {
         return queryTimeout;
     }
 
+    /** What the stored names of the tables begin with, by the properties tablePrefix and database. */
+    public String prefix() {
+        return text(ConnectionProperty.TABLE_PREFIX) + Databases.prefixOf(text(ConnectionProperty.DATABASE));
+    }
+
     public TypeMapping typeMapping() {
         return typeMapping;
     }
@@ -145,7 +151,8 @@ public final class ConnectionSettings {
                 is(ConnectionProperty.PUSH_DOWN),
                 true,
                 Integer.parseInt(text(ConnectionProperty.EDITION)),
-                List.of());
+                List.of(),
+                "");
     }
 
     /** About as long as the retries of a throttled request to an endpoint take. */

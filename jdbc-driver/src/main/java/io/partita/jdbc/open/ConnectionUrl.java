@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
@@ -125,7 +126,9 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
     private static StoreTarget target(String rest, ConnectionSettings settings) throws SQLException {
         String archive = settings.text(ConnectionProperty.ARCHIVE);
         boolean throttles = settings.is(ConnectionProperty.THROTTLE);
-        if (!settings.text(ConnectionProperty.TABLE_PREFIX).matches("[A-Za-z0-9_.-]{0,100}")) {
+        if (!Databases.isName(settings.text(ConnectionProperty.DATABASE))) {
+            throw refused(Databases.NAME_RULE);
+        } else if (!settings.text(ConnectionProperty.TABLE_PREFIX).matches("[A-Za-z0-9_.-]{0,100}")) {
             throw refused("the property tablePrefix has at most 100 letters, digits, and the signs _ - and .");
         } else if (!archive.isEmpty() && !rest.startsWith("file:")) {
             throw refused("the property archive is for a database in a directory; a server takes the option --archive");

@@ -81,7 +81,7 @@ final class EndpointTargets {
         return new StoreTarget.Endpoint(new StoreLocation.Endpoint(
                 addresses,
                 new EndpointOptions(withCode(credentials, settings), region, transport, patience, cluster),
-                settings.text(ConnectionProperty.TABLE_PREFIX)));
+                settings.prefix()));
     }
 
     private static URI address(String host, ConnectionSettings settings) throws SQLException {

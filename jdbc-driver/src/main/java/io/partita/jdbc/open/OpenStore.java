@@ -1,8 +1,6 @@
 package io.partita.jdbc.open;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.scope.PrefixedStore;
-import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
@@ -46,10 +44,10 @@ final class OpenStore {
     QueryEngine engine(String prefix, @Nullable CacheOptions cache) {
         return engines.computeIfAbsent(new Layer(prefix, cache), layer -> {
             if (cache == null) {
-                return new QueryEngine(scoped(items, prefix));
+                return new QueryEngine(items, null, prefix);
             }
             Cache shared = caches.computeIfAbsent(cache, options -> Cache.open(items, options, CacheListener.NONE));
-            return new QueryEngine(scoped(shared.forWrites(), prefix), scoped(shared.forQueries(), prefix));
+            return new QueryEngine(shared.forWrites(), shared.forQueries(), prefix);
         });
     }
 
@@ -59,10 +57,6 @@ final class OpenStore {
         return items instanceof SessionDialler dialler && dialler.mayHaveSessions()
                 ? new SessionSource(dialler, prefix, silence, request, System::nanoTime, lastDefinition)
                 : null;
-    }
-
-    private static ItemStore scoped(ItemStore store, String prefix) {
-        return prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix));
     }
 
     /** Closes all of them, the store even if a query layer does not close. */

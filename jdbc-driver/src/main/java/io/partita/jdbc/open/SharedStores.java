@@ -1,9 +1,11 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.jdbc.open.StoreTarget.Directory;
 import io.partita.jdbc.open.StoreTarget.Endpoint;
 import io.partita.jdbc.open.StoreTarget.NamedMemory;
@@ -137,7 +139,10 @@ public final class SharedStores {
                 if (target instanceof Directory directory && directory.readOnly()) {
                     return new OpenStore(provider.openReadOnly((StoreLocation.Directory) location));
                 }
-                return new OpenStore(provider.open(location));
+                return new OpenStore(
+                        target instanceof Directory
+                                ? withoutTemporaryTables(provider.open(location))
+                                : provider.open(location));
             }
         }
         throw new StoreException(
@@ -145,6 +150,20 @@ public final class SharedStores {
                 "no engine on the class path opens " + location + "; add "
                         + (target instanceof Endpoint ? "partita-engine-remote" : "partita-engine-cluster")
                         + ", or use the -all jar");
+    }
+
+    /** Drops what a killed process has left. No connection sees those tables, so a failure can wait for the next opening. */
+    private static ItemStore withoutTemporaryTables(ItemStore store) {
+        try {
+            TemporarySweep.dropAll(store);
+        } catch (StoreException kept) {
+            System.getLogger(SharedStores.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "Temporary tables of an earlier process stay: {0}",
+                            kept.getMessage());
+        }
+        return store;
     }
 
     private static StoreLocation location(StoreTarget target) {

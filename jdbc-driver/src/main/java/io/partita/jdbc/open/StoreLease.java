@@ -34,7 +34,7 @@ public final class StoreLease implements AutoCloseable {
 
     /** The query layer with the table prefix and the cache of some settings. */
     public QueryEngine engine(ConnectionSettings settings) {
-        return store.engine(settings.text(ConnectionProperty.TABLE_PREFIX), settings.cache());
+        return store.engine(settings.prefix(), settings.cache());
     }
 
     /**
@@ -54,7 +54,7 @@ public final class StoreLease implements AutoCloseable {
                         || settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0
                 ? null
                 : store.sessions(
-                        settings.text(ConnectionProperty.TABLE_PREFIX),
+                        settings.prefix(),
                         Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
                         Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
         RemoteSession remote = source == null ? null : new RemoteSession(source, local);

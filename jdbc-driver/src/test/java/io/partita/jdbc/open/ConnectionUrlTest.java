@@ -129,7 +129,8 @@ class ConnectionUrlTest {
                         true,
                         true,
                         1,
-                        List.of()));
+                        List.of(),
+                        ""));
         assertThat(settings.number(ConnectionProperty.FETCH_SIZE)).isEqualTo(7);
         assertThat(settings.number(ConnectionProperty.QUERY_TIMEOUT)).isEqualTo(3);
         assertThat(settings.is(ConnectionProperty.READ_ONLY)).isTrue();

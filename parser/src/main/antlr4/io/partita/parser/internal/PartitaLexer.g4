@@ -20,7 +20,7 @@ options {
 // COPY is a name except as the first word of a statement.
 // Those from AT_ZONE to UNPIVOT are given by ReportWords.
 // Those from WILDCARD to GROUP_AS are given by NestedWords.
-// Those from UNDO to TEMPORARY_VIEW are given by LeadingWords.
+// Those from UNDO to TEMPORARY_WORD are given by LeadingWords.
 // Those from CHAIN to TEMPORARY are given by SessionWords.
 tokens {
     CHAIN,
@@ -98,7 +98,7 @@ tokens {
     UNDO,
     JOB,
     JOBS,
-    TEMPORARY_VIEW,
+    TEMPORARY_WORD,
     ARRAY_BRACKETS
 }
 

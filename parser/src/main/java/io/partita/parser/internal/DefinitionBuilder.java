@@ -2,6 +2,7 @@ package io.partita.parser.internal;
 
 import io.partita.parser.syntax.Alteration;
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
@@ -20,6 +21,7 @@ import io.partita.parser.syntax.Statement.Option;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,6 +53,14 @@ final class DefinitionBuilder {
         if (context.createTable() != null) {
             return createTable(context.createTable(), position);
         }
+        PartitaParser.CreateDatabaseContext database = context.createDatabase();
+        if (database != null) {
+            return new Statement.CreateDatabase(
+                    database.ifNotExists() != null,
+                    name(database.identifier()),
+                    database.databaseOption().stream().map(this::option).toList(),
+                    position);
+        }
         if (context.createType() != null) {
             return new UserTypeBuilder(source, builders).create(context.createType(), position);
         }
@@ -68,7 +78,7 @@ final class DefinitionBuilder {
         PartitaParser.CreateViewContext view = context.createView();
         return new CreateView(
                 view.REPLACE() != null,
-                view.TEMPORARY_VIEW() != null,
+                view.TEMPORARY_WORD() != null,
                 view.ifNotExists() != null,
                 name(view.identifier()),
                 builders.names().optionalColumns(view.columnNames()),
@@ -87,7 +97,7 @@ final class DefinitionBuilder {
                     ifNotExists,
                     name(context.identifier()),
                     builders.names().optionalColumns(context.columnNames()),
-                    options(context.withOptions()),
+                    tableOptions(context),
                     builders.queries().query(context.query()),
                     context.NO() == null,
                     position);
@@ -115,8 +125,39 @@ final class DefinitionBuilder {
                 constraints,
                 indexes,
                 context.foreignOption().stream().map(this::tableOption).toList(),
-                options(context.withOptions()),
+                tableOptions(context),
                 position);
+    }
+
+    private Option option(PartitaParser.DatabaseOptionContext context) {
+        String written = context.getChild(context.getChildCount() - 1).getText();
+        String value = context.value != null
+                ? name(context.value).text()
+                : context.STRING() != null ? LiteralBuilder.unquote(written) : written;
+        return new Option(
+                name(context.name),
+                new Expression.StringLiteral(value, source.position(context)),
+                source.position(context));
+    }
+
+    private List<Option> tableOptions(PartitaParser.CreateTableContext context) {
+        List<Option> options = new ArrayList<>(options(context.withOptions()));
+        PartitaParser.OnCommitContext ending = context.onCommit();
+        if (context.TEMPORARY_WORD() != null) {
+            Position position = source.position(ending == null ? context : ending);
+            String action = ending == null
+                    ? "preserve rows"
+                    : ending.DROP() != null
+                            ? "drop"
+                            : ending.getChild(2).getText().toLowerCase(Locale.ROOT) + " rows";
+            options.add(new Option(
+                    new Identifier(Option.TEMPORARY, false, position),
+                    new Expression.StringLiteral(action, position),
+                    position));
+        } else if (ending != null) {
+            throw source.failure(ending.start, "ON COMMIT belongs to CREATE TEMPORARY TABLE");
+        }
+        return options;
     }
 
     private Statement.LikeTable like(PartitaParser.LikeTableContext context, int place) {
@@ -170,6 +211,11 @@ final class DefinitionBuilder {
         if (context.TABLE() != null) {
             return new DropTable(
                     ifExists, builders.names().names(context.identifier()), dependents(context.dependents()), position);
+        } else if (context.DATABASE() != null) {
+            if (context.force != null && !source.text(context.force).equalsIgnoreCase("FORCE")) {
+                throw source.failure(context.force, "the only option of DROP DATABASE is FORCE");
+            }
+            return new Statement.DropDatabase(ifExists, name(context.identifier(0)), context.force != null, position);
         } else if (context.TYPE() != null || context.DOMAIN() != null) {
             return new Statement.DropType(
                     ifExists,

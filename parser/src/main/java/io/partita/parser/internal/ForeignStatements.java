@@ -22,7 +22,7 @@ final class ForeignStatements {
 
     /** The extensions that migrations ask for to get what is built in, or to serve indexes that have no effect. */
     private static final Pattern EXTENSION = Pattern.compile(
-            "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST)\"? .*");
+            "(CREATE|DROP) EXTENSION( IF( NOT)? EXISTS)? \"?(UUID-OSSP|PGCRYPTO|CITEXT|PLPGSQL|BTREE_GIN|BTREE_GIST|PG_STAT_STATEMENTS)\"? .*");
 
     private static final Pattern WITHOUT_EFFECT = Pattern.compile(
             String.join(

@@ -9,8 +9,7 @@ final class ForeignWords {
     private static final String LIMIT = "The number of rows is bounded by LIMIT n at the end of the query.";
     private static final String PATTERN = "A pattern is tested by LIKE, a regular expression by REGEXP_LIKE(..).";
 
-    private static final String DATABASE =
-            "There are no databases and no schemas: the URL of a connection names the database.";
+    private static final String DATABASE = "The only schema is public, and the URL of a connection names the database.";
     private static final String PROCEDURE = "There are no stored procedures.";
     private static final String USERS =
             "The commands 'partita user' and 'partita policy' manage the users and rights of a server.";
@@ -27,7 +26,7 @@ final class ForeignWords {
         {"Written IS NOT NULL.", "NOTNULL"},
         {"The difference of two queries is written EXCEPT.", "MINUS"},
         {"The partition key is declared by PARTITION KEY.", "HASH"},
-        {"There are no temporary tables.", "TEMPORARY", "TEMP"},
+        {"Written CREATE TEMPORARY TABLE.", "TEMPORARY", "TEMP"},
         {DATABASE, "DATABASE", "DATABASES", "SCHEMA", "SCHEMAS"},
         {"Written EXPLAIN SELECT ..", "PLAN"},
         {"The columns of a table are shown by DESCRIBE name.", "COLUMNS"},

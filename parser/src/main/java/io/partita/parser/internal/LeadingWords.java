@@ -14,10 +14,14 @@ final class LeadingWords {
             }
             case PartitaLexer.DROP -> retype(tokens, 1, "JOB", PartitaLexer.JOB);
             case PartitaLexer.CREATE -> {
-                int at = tokens.type(1) == PartitaLexer.OR ? 3 : 1;
-                if (tokens.type(at + 1) == PartitaLexer.VIEW) {
-                    retype(tokens, at, "TEMPORARY", PartitaLexer.TEMPORARY_VIEW);
-                    retype(tokens, at, "TEMP", PartitaLexer.TEMPORARY_VIEW);
+                int at = switch (tokens.type(1)) {
+                    case PartitaLexer.OR -> 3;
+                    case PartitaLexer.GLOBAL, PartitaLexer.LOCAL -> 2;
+                    default -> 1;
+                };
+                if (tokens.type(at + 1) == PartitaLexer.VIEW || tokens.type(at + 1) == PartitaLexer.TABLE) {
+                    retype(tokens, at, "TEMPORARY", PartitaLexer.TEMPORARY_WORD);
+                    retype(tokens, at, "TEMP", PartitaLexer.TEMPORARY_WORD);
                 }
             }
             case PartitaLexer.IDENTIFIER -> {

@@ -52,12 +52,6 @@ final class SessionBuilder {
             return set(set);
         } else if (context instanceof PartitaParser.SetCharacteristicsContext set) {
             return characteristics(StatementBuilder.modes(set.modes(), position));
-        } else if (context instanceof PartitaParser.SetConfigContext call
-                && call.value.getType() != PartitaLexer.STRING) {
-            if (!Set.of("$1", "?").contains(source.text(call.value))) {
-                throw source.failure(call.value, "the only parameter of set_config is $1");
-            }
-            return new Statement.SetFromParameter(text(call.name), call.TRUE() != null, position);
         } else if (context instanceof PartitaParser.SetConfigContext call) {
             return new Statement.SetSettings(
                     List.of(new Statement.SettingValue(
@@ -181,10 +175,7 @@ final class SessionBuilder {
                 source.failure(
                         at,
                         "write SET [LOCAL] name = value, with the value in single quotes, or SET TIME ZONE 'Europe/Berlin'");
-            case PartitaLexer.SELECT ->
-                source.unsupported(
-                        at,
-                        "set_config works only as a whole statement with literals, or with $1 as its value; use SET");
+
             case PartitaLexer.LOCK ->
                 source.failure(
                         at,

@@ -1,9 +1,11 @@
 package io.partita.parser.internal;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.antlr.v4.runtime.Token;
 
 /** Finds the statements about a session by their first tokens, and gives their words the types that they have only there. */
 final class SessionWords {
@@ -12,8 +14,19 @@ final class SessionWords {
             .collect(Collectors.toUnmodifiableMap(PartitaLexer.VOCABULARY::getSymbolicName, type -> type));
 
     /** After SHOW, a name without an underscore is more likely a misspelt word than a setting, except for these. */
-    private static final Set<String> SHOWN =
-            Set.of("ALL", "TIME", "TRANSACTION", "SESSION", "TIMEZONE", "DATESTYLE", "INTERVALSTYLE", "ROLE");
+    private static final Set<String> SHOWN = Set.of(
+            "ALL",
+            "TIME",
+            "TRANSACTION",
+            "SESSION",
+            "TIMEZONE",
+            "DATESTYLE",
+            "INTERVALSTYLE",
+            "ROLE",
+            "SESSIONS",
+            "LOCKS",
+            "STATEMENTS",
+            "DATABASES");
 
     /** How far the word CURSOR can be from DECLARE. */
     private static final int CURSOR_OPTIONS = 7;
@@ -63,8 +76,27 @@ final class SessionWords {
         };
     }
 
+    /** A lone call with literals is the SET of a dump, and returns no rows through JDBC. Any other call is a function in a query. */
     private static boolean isSetConfig(TokenList tokens, int at) {
-        return tokens.type(at + 1) == PartitaLexer.LPAREN && word(tokens, at).equals("SET_CONFIG");
+        List<Integer> call = List.of(
+                PartitaLexer.LPAREN,
+                PartitaLexer.STRING,
+                PartitaLexer.COMMA,
+                PartitaLexer.STRING,
+                PartitaLexer.COMMA,
+                PartitaLexer.FALSE,
+                PartitaLexer.RPAREN,
+                Token.EOF);
+        return word(tokens, at).equals("SET_CONFIG")
+                && IntStream.range(0, call.size())
+                        .allMatch(place -> call.get(place)
+                                == switch (tokens.type(at + 1 + place)) {
+                                    case PartitaLexer.NATIONAL_STRING, PartitaLexer.ESCAPED_STRING ->
+                                        PartitaLexer.STRING;
+                                    case PartitaLexer.TRUE -> PartitaLexer.FALSE;
+                                    case PartitaLexer.SEMICOLON -> Token.EOF;
+                                    default -> tokens.type(at + 1 + place);
+                                });
     }
 
     /** END and ABORT are other words for COMMIT and ROLLBACK. */

@@ -41,6 +41,23 @@ public final class TokenCursor {
         return token.getType() == PartitaLexer.COMMENT;
     }
 
+    /** Whether the token is a parameter, or a literal text, number or binary. */
+    public boolean isValue() {
+        return switch (token.getType()) {
+            case PartitaLexer.STRING,
+                    PartitaLexer.NATIONAL_STRING,
+                    PartitaLexer.ESCAPED_STRING,
+                    PartitaLexer.UNTERMINATED_STRING,
+                    PartitaLexer.BINARY,
+                    PartitaLexer.INTEGER,
+                    PartitaLexer.DECIMAL,
+                    PartitaLexer.NAME_AFTER_NUMBER,
+                    PartitaLexer.PARAMETER,
+                    PartitaLexer.NUMBERED_PARAMETER -> true;
+            default -> false;
+        };
+    }
+
     /** Whether the token opens a hint. */
     public boolean isHint() {
         return token.getType() == PartitaLexer.HINT_OPEN;

@@ -37,12 +37,15 @@ final class UnsupportedStatements {
                     "(" + OBJECT + "|REFRESH )MATERIALIZED VIEW .*",
                     "materialized views are not supported; use CREATE VIEW or CREATE TABLE .. AS"),
             new Refused(
-                    "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? (?!VIEW ).*",
-                    "temporary tables and sequences are not supported; use WITH, or create an ordinary one and drop it afterwards"),
+                    "CREATE( OR REPLACE| GLOBAL| LOCAL)? TEMP(ORARY)? (?!VIEW |TABLE ).*",
+                    "only tables and views can be temporary; create an ordinary one, and drop it afterwards"),
             new Refused(
                     OBJECT
                             + "SCHEMA .*|CREATE (TABLE|TYPE|VIEW|SEQUENCE)( IF NOT EXISTS)? \\S+ \\. .*|ALTER \\S+ \\S+ SET SCHEMA .*",
                     "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
+            new Refused(
+                    "ALTER DATABASE .*",
+                    "changes of a database are not supported; give settings to the connection, and move tables with 'partita copy'"),
             new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
             new Refused(
                     OBJECT + "POLICY .*|" + ALTER_TABLE + "(ENABLE|FORCE) ROW LEVEL .*",

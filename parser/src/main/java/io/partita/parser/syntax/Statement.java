@@ -55,9 +55,6 @@ public sealed interface Statement extends Node {
     /** SHOW of one setting, whose name is in lower case, or SHOW ALL. */
     record ShowSetting(Optional<String> name, Position position) implements Statement {}
 
-    /** A call of {@code set_config} whose value is the first parameter. */
-    record SetFromParameter(String name, boolean isLocal, Position position) implements Statement {}
-
     /** DECLARE. The text of its query ends where the statement does. */
     record DeclareCursor(String name, boolean isHeld, String query, Position position) implements Statement {}
 
@@ -523,7 +520,10 @@ public sealed interface Statement extends Node {
     }
 
     /** {@code name = value} in WITH or SET. */
-    record Option(Identifier name, Expression value, Position position) implements Node {}
+    record Option(Identifier name, Expression value, Position position) implements Node {
+        /** The option for which CREATE TEMPORARY TABLE stands. Its value has the words after ON COMMIT, in lower case. */
+        public static final String TEMPORARY = "temporary";
+    }
 
     record DropTable(boolean ifExists, List<Identifier> tables, Dependents dependents, Position position)
             implements Statement {
@@ -721,6 +721,18 @@ public sealed interface Statement extends Node {
     record DropJob(boolean ifExists, Identifier job, Position position) implements Statement {}
 
     record ShowSequences(Position position) implements Statement {}
+
+    /** CREATE DATABASE. The value of each option is a text. */
+    record CreateDatabase(boolean ifNotExists, Identifier database, List<Option> options, Position position)
+            implements Statement {
+        public CreateDatabase {
+            options = List.copyOf(options);
+        }
+    }
+
+    /** DROP DATABASE, which may end the sessions of that database first. */
+    record DropDatabase(boolean ifExists, Identifier database, boolean forces, Position position)
+            implements Statement {}
 
     /** {@code SHOW BACKUPS FROM table}. */
     record ShowBackups(Optional<Identifier> table, Position position) implements Statement {}

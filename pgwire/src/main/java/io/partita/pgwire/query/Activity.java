@@ -8,6 +8,7 @@ import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionObserver;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,19 +21,23 @@ final class Activity {
     private final DirectConnection connection;
     private final ClientSettings settings;
     private final Outbox out;
+    private final SessionObserver entry;
     private volatile @Nullable Task running;
     private volatile long runningSince;
     private volatile boolean isCancelled;
     private volatile boolean isStopped;
 
-    Activity(DirectConnection connection, ClientSettings settings, Outbox out) {
+    Activity(DirectConnection connection, ClientSettings settings, Outbox out, SessionObserver entry) {
+        this.entry = entry;
         this.connection = connection;
         this.settings = settings;
         this.out = out;
     }
 
     Task newTask() {
-        return new Task();
+        Task task = new Task();
+        task.execution.runIn(entry);
+        return task;
     }
 
     /** One execution, whose steps each have the whole time-out. */

@@ -5,6 +5,7 @@ import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.planner.PreparedQuery;
+import io.partita.session.registry.SessionEntry;
 
 /** The parts of one session that its statements work with. */
 record ClientSession(
@@ -14,9 +15,11 @@ record ClientSession(
         Activity activity,
         NamedObjects objects,
         TransactionBlock block,
-        ResultShapes shapes) {
-    static ClientSession of(ClientSocket socket, DirectConnection connection, ClientSettings settings) {
-        Activity activity = new Activity(connection, settings, socket.out());
+        ResultShapes shapes,
+        SessionEntry entry) {
+    static ClientSession of(
+            ClientSocket socket, DirectConnection connection, ClientSettings settings, SessionEntry entry) {
+        Activity activity = new Activity(connection, settings, socket.out(), entry);
         NamedObjects objects = new NamedObjects();
         return new ClientSession(
                 socket,
@@ -25,7 +28,8 @@ record ClientSession(
                 activity,
                 objects,
                 new TransactionBlock(connection, settings, activity, objects),
-                new ResultShapes(connection.types()));
+                new ResultShapes(connection.types()),
+                entry);
     }
 
     Outbox out() {
@@ -33,6 +37,6 @@ record ClientSession(
     }
 
     PreparedQuery prepare(String text) {
-        return new PreparedQuery(connection::engine, text, settings.options());
+        return connection.prepare(text, settings::options);
     }
 }

@@ -149,10 +149,18 @@ final class ClientStatement {
     /** The fields that the client expects, or null if it was told of none. Fails if a table has changed them. */
     @Nullable
     List<ResultField> promised() throws SQLException {
-        if (promised != null && !Objects.equals(plannedThen, planned())) {
+        if (promised != null
+                && !Objects.equals(plannedThen, planned())
+                && !detached(plannedThen).equals(detached(planned()))) {
             throw WireError.NOT_SUPPORTED.of(ErrorResponse.CHANGED_RESULT);
         }
         return promised;
+    }
+
+    private static List<ResultField> detached(@Nullable List<ResultField> fields) {
+        return fields == null
+                ? List.of()
+                : fields.stream().map(ResultField::detached).toList();
     }
 
     private @Nullable List<ResultField> planned() throws SQLException {

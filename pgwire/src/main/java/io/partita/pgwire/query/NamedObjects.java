@@ -4,6 +4,7 @@ import io.partita.pgwire.frame.WireError;
 import io.partita.session.service.SessionLimits;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -84,6 +85,32 @@ final class NamedObjects {
                 closePortal(name);
             }
         });
+    }
+
+    List<Map<String, Object>> cursorRows() {
+        return portals.entrySet().stream()
+                .filter(each -> !each.getKey().isEmpty())
+                .map(each -> Map.<String, Object>of(
+                        "name",
+                        each.getKey(),
+                        "statement",
+                        each.getValue().text(),
+                        "is_holdable",
+                        each.getValue().isHeld()))
+                .toList();
+    }
+
+    List<Map<String, Object>> statementRows() {
+        return statements.entrySet().stream()
+                .filter(each -> !each.getKey().isEmpty())
+                .map(each -> Map.<String, Object>of(
+                        "name",
+                        each.getKey(),
+                        "statement",
+                        each.getValue().text(),
+                        "parameter_types",
+                        each.getValue().parameters().typeNames()))
+                .toList();
     }
 
     long heldBytes() {

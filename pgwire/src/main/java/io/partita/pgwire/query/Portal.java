@@ -10,6 +10,7 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.session.StatementEffect;
+import io.partita.session.registry.CountedStatement;
 import io.partita.session.service.SessionLimits;
 import java.sql.SQLException;
 import java.util.List;
@@ -27,6 +28,7 @@ final class Portal {
     private final long ownBytes;
     private volatile Activity.@Nullable Task task;
     private @Nullable PortalRows rows;
+    private @Nullable CountedStatement counted;
     private CommandTag tag;
     private long count;
     private boolean isStarted;
@@ -56,8 +58,12 @@ final class Portal {
         this.tag = statement.tag();
     }
 
-    List<@Nullable AttributeValue> parameters() {
-        return parameters;
+    String text() {
+        return statement.text();
+    }
+
+    boolean isHeld() {
+        return lifetime != Lifetime.TRANSACTION;
     }
 
     FormatCodes formats() {
@@ -71,6 +77,7 @@ final class Portal {
             session.block().beforeStatement(true);
             start(statement.isDescribed());
             statement.promise(fields());
+            countStep(0, false);
         }
         Activity.Task describing = session.activity().newTask();
         ResultShapes.describe(
@@ -108,7 +115,25 @@ final class Portal {
         if (rows != null) {
             count = fetch(most, formats);
         }
-        return rows == null || count < most;
+        boolean isComplete = rows == null || count < most;
+        countStep(count, isComplete);
+        return isComplete;
+    }
+
+    private void countStep(long stepRows, boolean isLast) {
+        if (counted != null) {
+            counted.step(stepRows);
+            if (isLast) {
+                counted.finish();
+            }
+        }
+    }
+
+    /** Answers FETCH or MOVE, whose work counts for the query of this cursor. */
+    long fetchAsCursor(long most, @Nullable FormatCodes wanted) throws SQLException {
+        long fetched = fetch(most, wanted);
+        countStep(fetched, fetched < most);
+        return fetched;
     }
 
     /** Reports the end of the statement. */
@@ -124,14 +149,20 @@ final class Portal {
         isStarted = true;
         Activity.Task started = session.activity().newTask();
         task = started;
-        count = started.run(() -> {
-            PreparedQuery query = statement.query();
-            return query == null ? 0 : run(query, keepsPromise ? statement.promised() : null, started.execution());
-        });
+        try {
+            count = started.run(() -> {
+                PreparedQuery query = statement.query();
+                return query == null ? 0 : run(query, keepsPromise ? statement.promised() : null, started.execution());
+            });
+        } catch (SQLException | RuntimeException failure) {
+            countStep(CountedStatement.FAILED, true);
+            throw failure;
+        }
     }
 
     private long run(PreparedQuery query, @Nullable List<ResultField> promised, Execution execution)
             throws SQLException {
+        counted = new CountedStatement(session.entry(), query, List.of(parameters), execution);
         Plan plan = query.lastPlan();
         if (plan instanceof Plan.Transacting control) {
             tag = session.connection().isAborted() ? ROLLED_BACK : tag;
@@ -147,9 +178,7 @@ final class Portal {
                 : StatementKind.of(plan) == StatementKind.TRANSACTING)) {
             session.settings().costs().requireAllowance();
         }
-        if (plan instanceof Plan.ChangingSettings change) {
-            session.settings().requireAllowed(change);
-        } else if (plan instanceof Plan.CopyingIn) {
+        if (plan instanceof Plan.CopyingIn) {
             return CopyInput.load(session, query, execution);
         } else if (plan instanceof Plan.CopyingOut copy) {
             return CopyExport.send(session, copy, execution);
@@ -179,6 +208,9 @@ final class Portal {
                 rows.keepTo(promised);
             }
         }
+        if (effect == StatementEffect.DEFINES && outcome instanceof Outcome.Count) {
+            tag = new CommandTag("SELECT", true);
+        }
         return outcome instanceof Outcome.Count written ? written.items() : 0;
     }
 
@@ -196,6 +228,7 @@ final class Portal {
             session.objects().closePortal(name);
             throw failure;
         }
+        cursor.countStep(0, false);
         cursor.wasSuspended = true;
         cursor.tag = new CommandTag("SELECT", true);
         cursor.lifetime = isHeld ? Lifetime.HELD_AFTER_COMMIT : Lifetime.TRANSACTION;
@@ -229,6 +262,7 @@ final class Portal {
                     ? Objects.requireNonNull(task).run(() -> transfer(open, most, wanted))
                     : transfer(open, most, wanted);
         } catch (SQLException | RuntimeException failure) {
+            countStep(CountedStatement.FAILED, true);
             close();
             throw failure;
         }
@@ -270,6 +304,7 @@ final class Portal {
             rows = null;
             isFinished = true;
             Objects.requireNonNull(task).charge();
+            Objects.requireNonNull(counted).finish();
         }
     }
 }

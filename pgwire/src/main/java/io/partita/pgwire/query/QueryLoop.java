@@ -1,6 +1,7 @@
 package io.partita.pgwire.query;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
@@ -16,6 +17,10 @@ import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.frame.WireError;
 import io.partita.pgwire.setting.ClientSettings;
 import io.partita.pgwire.value.ResultField;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
+import io.partita.session.registry.SessionEntry;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -51,15 +56,26 @@ public final class QueryLoop implements AutoCloseable {
 
     private int offset;
 
-    public QueryLoop(ClientSocket socket, DirectConnection connection, ClientSettings settings) {
-        this.session = ClientSession.of(socket, connection, settings);
+    public QueryLoop(ClientSocket socket, DirectConnection connection, ClientSettings settings, SessionEntry entry) {
+        this.session = ClientSession.of(socket, connection, settings, entry);
         this.objects = session.objects();
         this.out = socket.out();
     }
 
     /** Applies the client's first settings, and tells it that the session is ready. */
-    public void start(int process, Map<String, String> settings) throws SQLException {
+    public void start(int process, String database, Map<String, String> settings) throws SQLException {
         session.settings().start(process, settings);
+        if (!Databases.prefixOf(database)
+                .equals(Databases.prefixOf(Databases.nameIn(session.connection().prefix())))) {
+            if (session.settings().options().has(Meaning.NAMED_DATABASES)) {
+                throw QueryException.unknownDatabase(database);
+            }
+            session.activity()
+                    .warn(
+                            Execution.Warning.OLDER_EDITION,
+                            "there is no database \"" + database
+                                    + "\", so this session has the tables of the default one; CREATE DATABASE adds it, and edition 2 refuses such a name");
+        }
         ready();
     }
 
@@ -179,6 +195,7 @@ public final class QueryLoop implements AutoCloseable {
 
     private ClientStatement parse(Piece piece, List<Integer> types) throws SQLException {
         offset = piece.offset();
+        session.entry().begin(piece.text());
         return session.activity().newTask().run(() -> new ClientStatement(session, piece.text(), types));
     }
 
@@ -217,6 +234,7 @@ public final class QueryLoop implements AutoCloseable {
         } else if (kind == 'S') {
             describe(objects.statement(name));
         } else {
+            session.entry().begin(objects.portal(name).text());
             objects.portal(name).describe();
         }
     }
@@ -236,6 +254,7 @@ public final class QueryLoop implements AutoCloseable {
             // A client expects no answer before its Sync or Flush, so waiting for its next message is safe.
             session.block().beforeStatement(session.socket().nextType() == SYNC);
         }
+        session.entry().begin(portal.text());
         if (portal.execute(most > 0 ? most : Long.MAX_VALUE)) {
             portal.complete();
         } else {
@@ -260,6 +279,14 @@ public final class QueryLoop implements AutoCloseable {
         skipsToSync = false;
         isReady = true;
         session.settings().report(out);
+        session.entry().follow(session.connection().settings());
+        session.entry()
+                .rest(
+                        switch (session.block().status()) {
+                            case 'T' -> SessionEntry.State.IN_TRANSACTION;
+                            case 'E' -> SessionEntry.State.ABORTED;
+                            default -> SessionEntry.State.IDLE;
+                        });
         out.begin(ServerMessage.READY).letter(session.block().status()).end();
         out.flush();
         isIdle = !session.block().isOpen();
@@ -283,6 +310,14 @@ public final class QueryLoop implements AutoCloseable {
     /** Whether a statement has run for more than a second. */
     public boolean isSlow() {
         return session.activity().isSlow();
+    }
+
+    public List<Map<String, Object>> cursors() {
+        return objects.cursorRows();
+    }
+
+    public List<Map<String, Object>> preparedStatements() {
+        return objects.statementRows();
     }
 
     public long heldBytes() {

@@ -94,8 +94,8 @@ final class ResultShapes {
         for (int i = 0; i < fields.size(); i++) {
             ResultField field = fields.get(i);
             out.text(field.label())
-                    .int32(0)
-                    .int16(0)
+                    .int32(field.tableOid())
+                    .int16(field.numberInTable())
                     .int32(field.type().oid())
                     .int16(field.type().length())
                     .int32(field.modifier())

@@ -2,7 +2,6 @@ package io.partita.pgwire.query;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Statement;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
@@ -11,14 +10,9 @@ import io.partita.pgwire.value.ResultField;
 import io.partita.pgwire.value.WireType;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.plan.Plan;
-import io.partita.planner.model.session.SessionZones;
-import io.partita.planner.model.session.Setting;
-import io.partita.planner.model.session.SettingChange;
 import io.partita.planner.model.type.ValueForm;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The statements that the port executes itself, because they concern its cursors, prepared statements and properties. */
@@ -28,19 +22,12 @@ final class SessionCommands {
     /** Returns the command of a prepared statement, or null if the connection executes it. */
     static @Nullable SessionCommand of(PreparedQuery query, CommandTag tag, ClientSession session) {
         if (query.lastPlan() instanceof Plan.ChangingSettings && tag.hasCount()) {
-            return new OneText(session.out(), "set_config", "", portal -> setConfig(query, session));
+            return new OneText(session.out(), "set_config", () -> setConfig(query, session));
         }
         Statement statement = query.lastPlan() instanceof Plan.OfPort plan ? plan.statement() : null;
         if (statement instanceof Statement.ShowSetting show) {
             String name = show.name().orElseThrow();
-            return new OneText(
-                    session.out(), name, "", portal -> session.settings().propertyValue(name));
-        } else if (statement instanceof Statement.SetFromParameter call) {
-            return new OneText(
-                    session.out(),
-                    "set_config",
-                    "SELECT CAST($1 AS TEXT)",
-                    portal -> setConfig(call, portal.parameters(), session));
+            return new OneText(session.out(), name, () -> session.settings().propertyValue(name));
         } else if (statement instanceof Statement.DeclareCursor declare) {
 
             return new Declare(session, declare.name(), declare.isHeld(), placedQuery(declare));
@@ -61,28 +48,12 @@ final class SessionCommands {
                 + declare.query();
     }
 
-    private static String setConfig(
-            Statement.SetFromParameter call, List<@Nullable AttributeValue> parameters, ClientSession session)
-            throws SQLException {
-        if (parameters.isEmpty() || !(parameters.get(0) instanceof AttributeValue.StringValue text)) {
-            throw WireError.BAD_TEXT.of("set_config needs a text as its value; RESET gives a setting its default");
-        }
-        return setConfig(
-                session.prepare("SELECT set_config('%s', '%s', %s)"
-                        .formatted(call.name().replace("'", "''"), text.value().replace("'", "''"), call.isLocal())),
-                session);
-    }
-
     private static String setConfig(PreparedQuery query, ClientSession session) throws SQLException {
         Plan.ChangingSettings plan = (Plan.ChangingSettings) query.lastPlan();
-        session.settings().requireAllowed(plan);
+
         Activity.Task task = session.activity().newTask();
         task.run(() -> session.connection().execute(query, List.of(), task.execution()));
-        SettingChange change = plan.changes().get(0);
-        String value = Objects.requireNonNull(change.value());
-        return change.setting().name().equals(Setting.TIME_ZONE)
-                ? SessionZones.text(ZoneId.of(value), session.settings().options())
-                : value;
+        return plan.changes().get(0).shown(session.settings().options());
     }
 
     private static void discard(Statement.Discard discard, ClientSession session) throws SQLException {
@@ -107,7 +78,7 @@ final class SessionCommands {
             }
             case SEQUENCES -> session.connection().forgetDrawnNumbers();
             case ALL -> discardAll(session);
-            case TEMPORARY -> session.connection().dropTemporaryViews();
+            case TEMPORARY -> session.connection().discardTemporary();
             case PLANS -> {
                 // Pools send this to clean a session, which has no plans of its own.
             }
@@ -123,7 +94,7 @@ final class SessionCommands {
         session.settings().resetAll();
         session.connection().forgetDrawnNumbers();
         session.connection().releaseAdvisoryLocks();
-        session.connection().dropTemporaryViews();
+        session.connection().discardTemporary();
     }
 
     private record Declare(ClientSession session, String name, boolean isHeld, String query) implements SessionCommand {
@@ -146,16 +117,16 @@ final class SessionCommands {
 
         @Override
         public long run(Portal portal) throws SQLException {
-            return objects.portal(name).fetch(count, skips ? null : portal.formats());
+            return objects.portal(name).fetchAsCursor(count, skips ? null : portal.formats());
         }
     }
 
     private interface TextAnswer {
-        String of(Portal portal) throws SQLException;
+        String text() throws SQLException;
     }
 
-    /** A command that answers with one value. Its query only describes its parameters. */
-    private record OneText(Outbox out, String name, String query, TextAnswer answer) implements SessionCommand {
+    /** A command that answers with one value.  */
+    private record OneText(Outbox out, String name, TextAnswer answer) implements SessionCommand {
         @Override
         public List<ResultField> fields() {
             return List.of(new ResultField(name, WireType.TEXT, -1, ValueForm.NONE, true));
@@ -163,7 +134,7 @@ final class SessionCommands {
 
         @Override
         public long run(Portal portal) throws SQLException {
-            byte[] value = answer.of(portal).getBytes(UTF_8);
+            byte[] value = answer.text().getBytes(UTF_8);
             out.begin(ServerMessage.DATA_ROW).int16(1).value(value).end();
             return 1;
         }

@@ -105,6 +105,10 @@ final class StatementParameters {
         }
     }
 
+    List<String> typeNames() {
+        return types.stream().map(WireType::name).toList();
+    }
+
     int count() {
         return types.size();
     }

@@ -55,6 +55,7 @@ public final class ClientSettings {
 
     /** Applies the settings of the client's first message, to which RESET returns. */
     public void start(int process, Map<String, String> settings) throws SQLException {
+        connection.servePort(this::requireAllowed);
         connection.startWith(PostgresqlSettings.BACKEND, String.valueOf(process));
         // Properties come first, because the edition says how a time zone is read.
         for (String name : settings.keySet().stream()
@@ -62,7 +63,6 @@ public final class ClientSettings {
                 .toList()) {
             Plan.ChangingSettings plan = new Plan.ChangingSettings(
                     List.of(SettingChange.of(name, settings.get(name), options(), unheard -> {})), false, name);
-            requireAllowed(plan);
             connection.set(plan, newExecution());
         }
         connection.settings().forEach(connection::startWith);
@@ -87,7 +87,7 @@ public final class ClientSettings {
     }
 
     /** Refuses values of properties that are wrong, or looser than the operator's. */
-    public void requireAllowed(Plan.ChangingSettings plan) throws SQLException {
+    private void requireAllowed(Plan.ChangingSettings plan) throws SQLException {
         for (SettingChange change : plan.changes()) {
             if (change.setting().name().startsWith(Setting.PROPERTY)) {
                 ConnectionProperty property =

@@ -6,6 +6,7 @@ import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.registry.SessionOrigin;
 import io.partita.session.service.Sessions;
 import io.partita.session.service.WatchedSession;
 import java.sql.SQLException;
@@ -24,17 +25,16 @@ public interface Entrance {
      *
      * @param authenticated runs as soon as the client is known, so that opening the database does not count as its time
      */
-    SignedIn signIn(ClientSocket socket, String user, WatchedSession session, Runnable authenticated)
+    SignedIn signIn(ClientSocket socket, Startup.Login login, WatchedSession session, Runnable authenticated)
             throws SQLException;
 
     /**
      * An authenticated client.
      *
-     * @param connection the caller closes it
-     * @param user what CURRENT_USER gives
+     * @param connection to the database that the client has named, or to the default one if there is no such database. The caller closes it
      * @param isValid whether its key is still valid; it does not block
      */
-    record SignedIn(DirectConnection connection, String user, BooleanSupplier isValid) {}
+    record SignedIn(DirectConnection connection, SessionOrigin origin, BooleanSupplier isValid) {}
 
     /** The operator's properties with the dialect of the protocol. */
     static Properties inDialect(String url, Map<String, String> given) throws SQLException {

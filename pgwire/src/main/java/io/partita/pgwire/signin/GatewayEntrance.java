@@ -2,6 +2,8 @@ package io.partita.pgwire.signin;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.Databases;
+import io.partita.engine.api.session.SessionRules;
 import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.open.ConnectionProperty;
@@ -13,6 +15,7 @@ import io.partita.jdbc.open.StoreTarget;
 import io.partita.jdbc.open.ViewsFile;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
+import io.partita.session.registry.SessionOrigin;
 import io.partita.session.service.Sessions;
 import io.partita.session.service.SessionsProvider;
 import io.partita.session.service.WatchedSession;
@@ -43,7 +46,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
     private final Sessions sessions;
 
     /** @param asksForKeys false to admit every client with the credentials of the URL and the properties */
-    public GatewayEntrance(String url, Map<String, String> given, boolean asksForKeys, int maxSessions)
+    public GatewayEntrance(String url, Map<String, String> given, boolean asksForKeys, SessionRules rules)
             throws SQLException {
         this.url = url;
         this.properties = Entrance.inDialect(url, given);
@@ -52,7 +55,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
         if (asksForKeys) {
             requireKeysDecide();
         }
-        this.sessions = new SessionsProvider().start(maxSessions);
+        this.sessions = new SessionsProvider().start(rules);
     }
 
     /** A property of the URL goes before the client's key, even an empty one. */
@@ -86,20 +89,37 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
     }
 
     @Override
-    public SignedIn signIn(ClientSocket socket, String user, WatchedSession session, Runnable authenticated)
+    public SignedIn signIn(ClientSocket socket, Startup.Login login, WatchedSession session, Runnable authenticated)
             throws SQLException {
-        DirectConnection withKey = asksForKeys ? connect(user, Passwords.ask(socket)) : null;
+        String user = login.user();
+        DirectConnection withKey = asksForKeys ? connect(login, Passwords.ask(socket)) : null;
         authenticated.run();
-        DirectConnection connection = withKey == null ? DirectConnection.to(url, properties) : withKey;
+        DirectConnection connection = withKey == null ? open(properties, login.database()) : withKey;
         if (!sessions.admit(session)) {
             connection.close();
             throw Entrance.full();
         }
-        return new SignedIn(connection, user, () -> true);
+        return new SignedIn(
+                connection,
+                new SessionOrigin(
+                        asksForKeys ? user : "", user, connection.prefix(), socket.peer(), SessionOrigin.Route.GATEWAY),
+                () -> true);
     }
 
-    private DirectConnection connect(String user, String password) throws SQLException {
-        Matcher key = KEY.matcher(user + " " + password);
+    private DirectConnection open(Properties given, String database) throws SQLException {
+        ConnectionUrl parsed = ConnectionUrl.parse(url, given);
+        Properties all = new Properties();
+        all.putAll(given);
+        try (StoreLease shared = SharedStores.OF_THIS_JVM.lease(parsed.target())) {
+            if (Databases.of(shared.items(), parsed.settings().prefix()).exists(database)) {
+                all.putIfAbsent(ConnectionProperty.DATABASE.propertyName(), database);
+            }
+            return DirectConnection.to(url, all);
+        }
+    }
+
+    private DirectConnection connect(Startup.Login login, String password) throws SQLException {
+        Matcher key = KEY.matcher(login.user() + " " + password);
         if (!key.matches()) {
             throw Passwords.wrong();
         }
@@ -108,7 +128,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
         StoreTarget target = ConnectionUrl.parse(url, withKey).target();
         try (StoreLease shared = SharedStores.OF_THIS_JVM.lease(target)) {
             requireStillValid(shared, target);
-            return DirectConnection.to(url, withKey);
+            return open(withKey, login.database());
         } catch (StoreException failure) {
             throw failure.code() == ErrorCode.ACCESS_DENIED ? Passwords.wrong() : SqlErrors.of(failure);
         }

@@ -11,6 +11,7 @@ import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.ViewsFile;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
+import io.partita.session.registry.SessionOrigin;
 import io.partita.session.service.Sessions;
 import io.partita.session.service.UserWorkspace;
 import io.partita.session.service.WatchedSession;
@@ -57,8 +58,9 @@ public final class ServerEntrance implements Entrance {
     }
 
     @Override
-    public SignedIn signIn(ClientSocket socket, String name, WatchedSession session, Runnable authenticated)
+    public SignedIn signIn(ClientSocket socket, Startup.Login login, WatchedSession session, Runnable authenticated)
             throws SQLException {
+        String name = login.user();
         SessionHost.KeyHolder holder = host.find(name, socket.peer());
         Secret password = holder == null ? null : holder.password();
         boolean isProved = (holder != null && password == null) || scram.verify(socket, name, password);
@@ -68,11 +70,21 @@ public final class ServerEntrance implements Entrance {
         authenticated.run();
         SessionService.User user = holder.user();
         CurrentUser.set(user);
-        UserWorkspace workspace = sessions().admit(session, user, settings.text(ConnectionProperty.TABLE_PREFIX));
+        ConnectionSettings own = host.hasDatabase(settings.prefix(), login.database())
+                ? settings.with(ConnectionProperty.DATABASE, login.database())
+                : settings;
+        UserWorkspace workspace = sessions().admit(session, user, own.prefix());
         if (workspace == null) {
             throw Entrance.full();
         }
         return new SignedIn(
-                DirectConnection.to(workspace, settings), Objects.requireNonNullElse(user.name(), name), user::isValid);
+                DirectConnection.to(workspace, own),
+                new SessionOrigin(
+                        Objects.requireNonNullElse(user.name(), ""),
+                        Objects.requireNonNullElse(user.name(), name),
+                        own.prefix(),
+                        socket.peer(),
+                        SessionOrigin.Route.POSTGRESQL),
+                user::isValid);
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.pgwire.signin;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.pgwire.frame.ClientMessage;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.Outbox;
@@ -29,7 +30,7 @@ public sealed interface Startup {
     record CancelRequest(int process, int key) implements Startup {}
 
     /** A request for a session. */
-    record Login(String user, Map<String, String> settings) implements Startup {}
+    record Login(String user, String database, Map<String, String> settings) implements Startup {}
 
     /** Reads the request. A listener that has a certificate takes no login without TLS. */
     static Startup read(ClientSocket socket, ClientSocket.@Nullable Encryption encryption)
@@ -57,6 +58,7 @@ public sealed interface Startup {
         Map<String, String> settings = new LinkedHashMap<>();
         List<String> extensions = new ArrayList<>();
         String user = "";
+        String database = "";
         for (String name = message.text(); !name.isEmpty(); name = message.text()) {
             String value = message.text();
             if (name.equals("user")) {
@@ -65,7 +67,9 @@ public sealed interface Startup {
                 readOptions(value, settings);
             } else if (name.startsWith("_pq_.")) {
                 extensions.add(name);
-            } else if (!name.equals("database")) {
+            } else if (name.equals("database")) {
+                database = value;
+            } else {
                 settings.put(name.toLowerCase(Locale.ROOT), value);
             }
         }
@@ -80,7 +84,7 @@ public sealed interface Startup {
             extensions.forEach(out::text);
             out.end();
         }
-        return new Login(user, settings);
+        return new Login(user, database.isEmpty() ? Databases.DEFAULT : database, settings);
     }
 
     /** Reads {@code -c name=value} and {@code --name=value}. A backslash escapes the next character. */

@@ -9,6 +9,7 @@ import io.partita.jdbc.value.ScalarReading;
 import io.partita.pgwire.frame.WireError;
 import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.system.Oids;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.PostgresqlType;
@@ -27,7 +28,17 @@ import org.jspecify.annotations.Nullable;
  * @param modifier PostgreSQL's code for a length, or for a precision and scale; -1 for none
  * @param isTyped false if nothing is known of its values, so that they are text
  */
-public record ResultField(String label, WireType type, int modifier, ValueForm form, boolean isTyped) {
+public record ResultField(
+        String label, WireType type, int modifier, ValueForm form, boolean isTyped, int tableOid, int numberInTable) {
+    /** A field that is no column of a table. */
+    public ResultField(String label, WireType type, int modifier, ValueForm form, boolean isTyped) {
+        this(label, type, modifier, form, isTyped, 0, 0);
+    }
+
+    /** The same field without its table, whose other columns may come and go under a prepared statement. */
+    public ResultField detached() {
+        return new ResultField(label, type, modifier, form, isTyped);
+    }
 
     public static ResultField of(ColumnDescription described, DescribedTypes types) {
         ColumnDescription column = described.inItsForm();
@@ -37,12 +48,15 @@ public record ResultField(String label, WireType type, int modifier, ValueForm f
         boolean isSized =
                 !type.isArray() && (reported.precision() != unsized.precision() || reported.scale() != unsized.scale());
         int modifier = type.base().modifier(List.of(reported.precision(), reported.scale()));
+        int number = types.numberInTable(described);
         return new ResultField(
                 column.label(),
                 type,
                 isSized ? modifier : -1,
                 column.form(),
-                reported.javaClass() != Object.class || !type.equals(WireType.TEXT));
+                reported.javaClass() != Object.class || !type.equals(WireType.TEXT),
+                number == 0 ? 0 : (int) Oids.ofTable(described.table()),
+                number);
     }
 
     /** The same with the type that all of some values have, if there is one. */

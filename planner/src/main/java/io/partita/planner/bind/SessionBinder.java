@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.query.CatalogResults;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -12,10 +13,26 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.SettingChange;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the statements about settings and cursors. */
 record SessionBinder(Binding binding) {
+    /** The listings of SHOW that are queries of the catalog. */
+    private static final Map<String, String> LISTINGS = Map.of(
+            "databases", "SELECT datname AS database_name FROM pg_catalog.pg_database ORDER BY 1",
+            "sessions", """
+            SELECT pid AS session_id, node, usename AS user_name, datname AS database_name, application_name AS application, client_addr AS client,
+                state, state_change AS since, xact_start AS transaction_start, blocked_by, awaited, query AS statement
+            FROM pg_catalog.pg_stat_activity ORDER BY backend_start, pid""",
+            "locks",
+                    "SELECT pid AS session_id, node, datname AS database_name, object, mode, granted FROM pg_catalog.pg_locks ORDER BY granted, pid, object",
+            "statements", """
+            SELECT query AS statement, usename AS user_name, datname AS database_name, SUM(calls) AS calls, SUM(failures) AS failures,
+                ROUND(CAST(SUM(total_exec_time) AS DECIMAL), 3) AS total_ms, MAX(max_exec_time) AS max_ms, SUM("rows") AS "rows", SUM(items_read) AS items_read,
+                SUM(read_units) AS read_units, SUM(write_units) AS write_units
+            FROM pg_catalog.pg_stat_statements GROUP BY query, usename, datname ORDER BY total_ms DESC""");
+
     /** Returns null for any other statement. */
     @Nullable
     BoundStatement bind(Statement statement) {
@@ -28,10 +45,10 @@ record SessionBinder(Binding binding) {
                     .orElse(
                             "SELECT name AS \"name\", setting AS \"setting\", short_desc AS \"description\" FROM pg_catalog.pg_settings");
             return CatalogResults.bind(
-                    ((Statement.QueryStatement) StatementParser.parse(query)).query(), binding.fixed());
+                    ((Statement.QueryStatement) StatementParser.parse(query)).query(),
+                    new Binding(query, binding.catalog(), binding.options(), binding.parameters(), Literals.FIXED));
         }
         boolean isOfPort = statement instanceof Statement.ShowSetting
-                || statement instanceof Statement.SetFromParameter
                 || statement instanceof Statement.DeclareCursor
                 || statement instanceof Statement.FetchCursor
                 || statement instanceof Statement.Discard;
@@ -56,7 +73,10 @@ record SessionBinder(Binding binding) {
     }
 
     private String queryOf(String name) {
-        if (Setting.listed().noneMatch(setting -> setting.name().equalsIgnoreCase(name))) {
+        if (LISTINGS.containsKey(name)) {
+            return LISTINGS.get(name);
+        } else if (!Setting.isOfProgram(name)
+                && Setting.listed().noneMatch(setting -> setting.name().equalsIgnoreCase(name))) {
             throw new QueryException(
                     QueryErrorCode.UNKNOWN_INDEX, "there is no setting " + name + "; SHOW ALL lists them");
         }

@@ -66,6 +66,13 @@ public final class StatementBinder {
         List<Plan.Stage> first = binding.stages().all();
         Set<SideEffect> effects = binding.sideEffects();
         boolean takesLocks = effects.remove(SideEffect.TAKES_LOCK);
+        if (effects.remove(SideEffect.AFFECTS_SESSION)
+                && effects.isEmpty()
+                && first.isEmpty()
+                && statement instanceof Statement.QueryStatement) {
+            return new BoundStatement.Inserting(
+                    main, plan -> new Plan.AdvisoryLocking((Plan.Reading) plan, true, false));
+        }
         boolean isOfTransaction = effects.contains(SideEffect.LOCKS_FOR_TRANSACTION);
         if (isOfTransaction || effects.contains(SideEffect.LOCKS_FOR_CONNECTION)) {
             if (effects.size() > 1 || !first.isEmpty() || !(statement instanceof Statement.QueryStatement)) {

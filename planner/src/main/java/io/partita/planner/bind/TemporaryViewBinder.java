@@ -28,7 +28,7 @@ record TemporaryViewBinder(Binding binding) {
                 return new Plan.ChangingTemporaryViews(List.of(), List.of());
             }
             return new Plan.ChangingTemporaryViews(
-                    List.of(), List.of(new TemporaryView(view.name(), view.columns(), view.query())));
+                    List.of(), List.of(new TemporaryView(view.name(), view.columns(), view.query(), false)));
         } else if (statement instanceof Statement.RenameView rename
                 && find(rename.view()).isPresent()) {
             View copy = ((Plan.RenamingView) new ViewDefinitionBinder(binding).rename(rename))
@@ -36,7 +36,7 @@ record TemporaryViewBinder(Binding binding) {
                     .view();
             return new Plan.ChangingTemporaryViews(
                     List.of(find(rename.view()).orElseThrow().name()),
-                    List.of(new TemporaryView(copy.name(), copy.columns(), copy.query())));
+                    List.of(new TemporaryView(copy.name(), copy.columns(), copy.query(), false)));
         }
         return drop(statement instanceof Statement.DropSeveral several ? several.drops() : List.of(statement));
     }

@@ -22,6 +22,7 @@ import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -103,6 +104,9 @@ public final class ViewDefinitionBinder {
                                 + "\" is a temporary view, which a stored one can neither read nor replace; write CREATE TEMPORARY VIEW",
                         name.position());
             }
+        }
+        if (!create.isTemporary() && views.tables().stream().anyMatch(StoredNames::isTemporary)) {
+            throw invalid("a stored view cannot read a temporary table; write CREATE TEMPORARY VIEW", name.position());
         }
         String mark = edition > 1 && views.ofEdition().contains(stored) ? View.markOf(edition) : "";
         List<String> columns = create.columns().stream().map(Identifier::text).toList();

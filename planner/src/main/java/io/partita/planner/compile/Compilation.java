@@ -1,8 +1,11 @@
 package io.partita.planner.compile;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
+import io.partita.parser.script.MaskedText;
 import io.partita.parser.script.NestedComments;
+import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
@@ -12,6 +15,7 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
+import io.partita.planner.bind.definition.TemporaryOption;
 import io.partita.planner.bind.partiql.driver.PartiqlPlanner;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -31,6 +35,7 @@ import io.partita.planner.optimize.path.SingleTablePlanner;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One statement on its way from text to plan. */
@@ -45,14 +50,33 @@ final class Compilation {
      *
      * @throws QueryException SYNTAX if it is not a statement
      */
-    Compilation(String text, SqlCatalog catalog, SessionOptions options) {
-        this.text = text;
-        this.catalog = catalog.with(options.temporaryViews());
+    Compilation(String given, SqlCatalog shared, SessionOptions options) {
+        Qualifiers qualifiers = qualifiers(given, shared.databases().current(), options);
+        this.text = qualifiers.text();
         this.options = options;
         Statement written = parse(text, options.dialect());
+        this.catalog = shared.with(options).qualified(TemporaryOption.marking(written, qualifiers));
         this.statement = options.dialect().has(Meaning.POSTGRESQL_NAMES) && SqlDefinitions.include(written, catalog)
                 ? StatementParser.parseFolded(text)
                 : written;
+    }
+
+    private static Qualifiers qualifiers(String text, String database, SessionOptions options) {
+        if (!options.dialect().isSql() || text.length() > StatementParser.MAX_LENGTH) {
+            return new Qualifiers(text, Set.of(), Set.of());
+        }
+        Set<String> names = database.equals(Databases.DEFAULT) ? Set.of("postgres") : Set.of(database);
+        Qualifiers qualifiers = Qualifiers.read(text, options.has(Meaning.POSTGRESQL_NAMES) ? names : Set.of());
+        if (!database.equals(Databases.DEFAULT)
+                && !Qualifiers.read(qualifiers.text(), Databases.DEFAULT_NAMES)
+                        .text()
+                        .equals(qualifiers.text())) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "a statement reaches only the tables of its own database, " + database
+                            + "; connect to the other one");
+        }
+        return qualifiers;
     }
 
     private static Statement parse(String text, SessionOptions.Dialect dialect) {
@@ -153,6 +177,7 @@ final class Compilation {
         Plan plan = plan(bound, estimator, taken);
         List<Integer> slots = literals instanceof LiftedLiterals lifted ? lifted.slots() : null;
         return new CompiledStatement(
+                MaskedText.of(text),
                 plan,
                 parameters.descriptions(),
                 List.of(),

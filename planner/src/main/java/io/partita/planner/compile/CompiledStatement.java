@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param variants null if the plan is the best one for all values, data and users
  */
 public record CompiledStatement(
+        String maskedText,
         Plan plan,
         List<ParameterDescription> parameters,
         List<AttributeValue> literals,
@@ -32,6 +33,6 @@ public record CompiledStatement(
     }
 
     public CompiledStatement withPlan(Plan other) {
-        return new CompiledStatement(other, parameters, literals, warnings, samples, definitions, variants);
+        return new CompiledStatement(maskedText, other, parameters, literals, warnings, samples, definitions, variants);
     }
 }

@@ -55,7 +55,8 @@ final class PlanCache {
             double scanLimitUnits,
             boolean isCostFixed,
             boolean isInUtc,
-            List<TemporaryView> views) {
+            List<TemporaryView> views,
+            String temporarySchema) {
         static TextKey of(String text, SessionOptions options) {
             return new TextKey(
                     text,
@@ -66,7 +67,8 @@ final class PlanCache {
                     options.scanLimitUnits(),
                     options.work().isCostFixed(),
                     options.isInUtc(),
-                    options.temporaryViews());
+                    options.temporaryViews(),
+                    options.temporarySchema());
         }
 
         /** A server decodes the temporary views for each session, so a key may be all that holds them. */
@@ -168,6 +170,7 @@ final class PlanCache {
             values.add(shape.literals().get(slot).value());
         }
         return new CompiledStatement(
+                statement.maskedText(),
                 statement.plan(),
                 statement.parameters(),
                 values,

@@ -1,5 +1,6 @@
 package io.partita.planner.dump;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
@@ -74,6 +75,15 @@ public record DumpedSchema(
         if (!replicas.isEmpty()) {
             warnings.add(
                     "the dump ends with ADD REPLICA, which creates tables in other regions; remove those statements to load it into one region only");
+        }
+        List<String> others = part.isWhole() && catalog.databases().current().equals(Databases.DEFAULT)
+                ? catalog.databases().names().stream()
+                        .filter(name -> !name.equals(Databases.DEFAULT))
+                        .toList()
+                : List.of();
+        if (!others.isEmpty()) {
+            warnings.add("a dump has one database; dump each of " + String.join(", ", others)
+                    + " with the property database");
         }
         return new DumpedSchema(tables, before, after, sequences.positions(), warnings);
     }

@@ -30,6 +30,7 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.query.read.StatementScans;
 import io.partita.planner.execute.query.read.StepRows;
 import io.partita.planner.execute.schema.BackupExecutor;
+import io.partita.planner.execute.schema.DatabaseExecutor;
 import io.partita.planner.execute.schema.DefinitionExecutor;
 import io.partita.planner.execute.schema.ShortNames;
 import io.partita.planner.execute.schema.StoredTexts;
@@ -191,17 +192,20 @@ public final class PlanExecutor {
                 return new Outcome.Done();
             }
             ReadContext context = context(store, arguments, execution, true);
-            new DefinitionExecutor(
-                            catalog,
-                            clock,
-                            context,
-                            transactions::newLocks,
-                            definitions,
-                            filling -> new QueriedItems(
-                                    allRows(filling.query(), context(arguments, execution, true)),
-                                    filling.attributes()))
+            List<QueriedItems> copied = new ArrayList<>();
+            new DefinitionExecutor(catalog, clock, context, transactions::newLocks, definitions, filling -> {
+                        QueriedItems items = new QueriedItems(
+                                allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
+                        copied.add(items);
+                        return items;
+                    })
                     .execute(defining);
             ShortNames.warn(defining, execution);
+            return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
+                    ? new Outcome.Done()
+                    : new Outcome.Count(copied.get(0).count());
+        } else if (plan instanceof Plan.OfDatabase database) {
+            new DatabaseExecutor(catalog.databases(), workers.pause(), execution).execute(database);
             return new Outcome.Done();
         } else if (plan instanceof Plan.AdvisoryLocking advisory) {
             return lockAdvisory(advisory, arguments, execution);
@@ -225,7 +229,7 @@ public final class PlanExecutor {
         } else if (plan instanceof Plan.Showing showing) {
             return new Outcome.Rows(ShownRows.of(
                     showing,
-                    catalog.with(execution.options().temporaryViews()),
+                    catalog.with(execution.options()),
                     transactions.store(),
                     execution.options().dialect()));
         } else if (plan instanceof Plan.Describing describing) {
@@ -469,7 +473,7 @@ public final class PlanExecutor {
     }
 
     private Outcome lockAdvisory(Plan.AdvisoryLocking plan, Arguments arguments, Execution execution) {
-        if (plan.isOfTransaction()) {
+        if (plan.isOfTransaction() && plan.takesLocks()) {
             if (transaction == null) {
                 return atomic(execution)
                         .executeInTransaction(

@@ -6,7 +6,6 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.scope.PrefixedStore;
-import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.CatalogTexts;
@@ -64,7 +63,7 @@ final class GateCatalog {
     }
 
     private ItemStore prefixed(ItemStore whole) {
-        return prefix.isEmpty() ? whole : new PrefixedStore(whole, new TablePrefix(prefix));
+        return PrefixedStore.of(whole, prefix);
     }
 
     private @Nullable SqlTable find(String name) {

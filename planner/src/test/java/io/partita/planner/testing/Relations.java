@@ -130,7 +130,8 @@ public final class Relations {
                 true,
                 true,
                 1,
-                List.of());
+                List.of(),
+                "");
     }
 
     /** An execution that may hold so much. */

@@ -37,6 +37,7 @@ final class RemoteExecution {
                 }
             }
             now.warnings().forEach(execution::warn);
+            now.settingCalls().forEach(execution::request);
             if (!now.drawn().equals(known.drawn())) {
                 execution.drawn().add(now.drawn());
             }

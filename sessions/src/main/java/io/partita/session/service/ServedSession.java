@@ -7,14 +7,15 @@ import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.session.registry.SessionControl;
 import io.partita.session.wire.Messages;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,14 +57,15 @@ final class ServedSession implements SessionService.Listener, WatchedSession {
     ServedSession(
             SessionService.User user,
             SessionService.Client client,
-            Function<Consumer<SessionFrame>, SessionState> states,
+            BiFunction<SessionControl, Consumer<SessionFrame>, SessionState> states,
             Executor workers,
             Consumer<ServedSession> onEnd) {
         this.user = user;
         this.client = client;
-        this.state = states.apply(this::send);
+
         this.workers = task -> workers.execute(CurrentUser.bind(user, task));
         this.onEnd = onEnd;
+        this.state = states.apply(this, this::send);
     }
 
     @Override
@@ -106,7 +108,7 @@ final class ServedSession implements SessionService.Listener, WatchedSession {
                 return !begin() || finish(answer(frame));
             }
             case Messages.HEARTBEAT -> send(Messages.signal(Messages.HEARTBEAT));
-            case Messages.CANCEL -> state.stopper().stop(Stopper.Cause.CANCEL);
+            case Messages.CANCEL -> cancel();
             case Messages.TIME_OUT -> state.stopper().stop(Stopper.Cause.TIME_OUT);
             default -> end("a message has the unknown type " + frame.type());
         }
@@ -164,6 +166,11 @@ final class ServedSession implements SessionService.Listener, WatchedSession {
             workers.execute(this::read);
             phase = Phase.RELIEVED;
         }
+    }
+
+    @Override
+    public void cancel() {
+        state.stopper().stop(Stopper.Cause.CANCEL);
     }
 
     private void checkUser() {

@@ -8,6 +8,7 @@ import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.StatementEffect;
+import io.partita.session.registry.CountedStatement;
 import io.partita.session.wire.Failure;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
@@ -34,6 +35,7 @@ final class ServedStatement {
     private volatile boolean isLate;
     private volatile boolean isTied;
     private @Nullable RowCursor cursor;
+    private @Nullable CountedStatement counted;
     private long rowsSent;
     private long maxRows;
 
@@ -51,7 +53,34 @@ final class ServedStatement {
 
     Reply.Effects effects() {
         return new Reply.Effects(
-                execution.tally(), execution.warnings(), execution.drawn().own(), 0);
+                execution.tally(), execution.warnings(), execution.drawn().own(), 0, execution.settingCalls());
+    }
+
+    void countAs(CountedStatement statement) {
+        counted = statement;
+    }
+
+    /** Adds the step that has led to a reply to the registry. */
+    void count(Payload reply) {
+        if (counted != null) {
+            counted.step(rowsOf(reply));
+            if (!(reply instanceof Payload.Rows rows) || rows.rest() == 0) {
+                counted.finish();
+            }
+        }
+    }
+
+    private static long rowsOf(Payload reply) {
+        if (reply instanceof Payload.Rows rows) {
+            return rows.failure() == null ? rows.rows().size() : CountedStatement.FAILED;
+        } else if (reply instanceof Payload.Each each) {
+            return each.results().stream()
+                    .mapToLong(one -> Math.max(0, rowsOf(one)))
+                    .sum();
+        }
+        return reply instanceof Payload.Count count
+                ? count.items()
+                : reply instanceof Payload.Failed ? CountedStatement.FAILED : 0;
     }
 
     Execution execution() {

@@ -13,6 +13,8 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.ExecutionScope;
 import io.partita.session.LocalSession;
 import io.partita.session.StatementEffect;
+import io.partita.session.registry.CountedStatement;
+import io.partita.session.registry.SessionEntry;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Payload;
 import io.partita.session.wire.Reply;
@@ -35,6 +37,7 @@ final class SessionState {
     private final Consumer<Execution.Progress> progress;
     private final ServedTransaction transaction;
     private final Messages messages;
+    private final SessionEntry entry;
     private final Stopper stopper = new Stopper();
 
     /** Each page gives its result a new number, so the first entry is the one that was read longest ago. */
@@ -48,7 +51,13 @@ final class SessionState {
     private @Nullable SessionOptions lastAsked;
     private SessionOptions lastGranted = SessionOptions.DEFAULT;
 
-    SessionState(Messages messages, UserWorkspace workspace, SessionLimits limits, Consumer<SessionFrame> client) {
+    SessionState(
+            Messages messages,
+            UserWorkspace workspace,
+            SessionLimits limits,
+            SessionEntry entry,
+            Consumer<SessionFrame> client) {
+        this.entry = entry;
         this.messages = messages;
         this.workspace = workspace;
         this.limits = limits;
@@ -74,6 +83,10 @@ final class SessionState {
         } finally {
             requestBytes.set(0);
             stopper.watch(null);
+            entry.rest(
+                    transaction.held() == Reply.Held.NOTHING
+                            ? SessionEntry.State.IDLE
+                            : SessionEntry.State.IN_TRANSACTION);
         }
     }
 
@@ -98,6 +111,9 @@ final class SessionState {
 
     private SessionFrame reply(Payload result) {
         ServedStatement statement = stopper.statement();
+        if (statement != null) {
+            statement.count(result);
+        }
         return messages.of(new Reply(
                 result,
                 statement == null ? Reply.Effects.NONE : statement.effects(),
@@ -105,6 +121,10 @@ final class SessionState {
     }
 
     private Payload perform(SessionRequest request) {
+        entry.begin(
+                request instanceof SessionRequest.Execute execute
+                        ? execute.source().text()
+                        : null);
         if (request instanceof SessionRequest.Execute execute) {
             return execute(execute);
         } else if (request instanceof SessionRequest.Fetch fetch) {
@@ -154,6 +174,7 @@ final class SessionState {
 
     private Payload execute(SessionRequest.Execute request) {
         PreparedQuery.Source source = granted(request.source());
+        entry.follow(request.settings().shown());
         ServedStatement statement = watched(source.options(), request.settings());
 
         return statement
@@ -167,11 +188,13 @@ final class SessionState {
     private ServedStatement watched(SessionOptions options, SessionRequest.Settings settings) {
         ServedStatement statement = new ServedStatement(options, settings, requestBytes.getAndSet(0));
         statement.execution().onProgress(progress);
+        statement.execution().runIn(entry);
         stopper.watch(statement);
         return statement;
     }
 
     private Payload run(PreparedQuery query, SessionRequest.Execute request, ServedStatement statement) {
+        statement.countAs(new CountedStatement(entry, query, request.parameters(), statement.execution()));
         Plan plan = query.lastPlan();
         StatementEffect effect = StatementEffect.of(plan);
         boolean inTransaction = request.mode().inTransaction();
@@ -252,6 +275,7 @@ final class SessionState {
         ServedStatement statement = results.remove(number);
         if (statement != null) {
             statement.close();
+            statement.count(new Payload.Done());
         }
     }
 
@@ -278,10 +302,13 @@ final class SessionState {
     }
 
     void close() {
+        entry.begin(null);
         try {
             results.keySet().forEach(this::closeResult);
         } finally {
-            transaction.discard();
+            try (entry) {
+                transaction.discard();
+            }
         }
     }
 }

@@ -5,6 +5,8 @@ import io.partita.engine.api.session.SessionService;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.registry.SessionOrigin;
+import io.partita.session.registry.SessionRegistry;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Protocol;
 import java.time.Duration;
@@ -14,11 +16,13 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,7 @@ public final class Sessions implements SessionService {
     private static final Duration LAST_WAIT = Duration.ofSeconds(5);
 
     private final SessionLimits limits;
+    private final SessionRegistry registry;
     private final ExecutorService workers = Executors.newCachedThreadPool(Sessions::thread);
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(Sessions::thread);
     private final BackgroundLoop watch = new BackgroundLoop(timer, this::look, failure -> WATCH_STEP);
@@ -42,7 +47,8 @@ public final class Sessions implements SessionService {
 
     private record Shared(User user, UserWorkspace workspace, Set<WatchedSession> sessions) {}
 
-    Sessions(SessionLimits limits) {
+    Sessions(SessionLimits limits, SessionRegistry registry) {
+        this.registry = registry;
         this.limits = limits;
     }
 
@@ -50,6 +56,11 @@ public final class Sessions implements SessionService {
         Thread thread = new Thread(task, "partita-session");
         thread.setDaemon(true);
         return thread;
+    }
+
+    @Override
+    public SessionRegistry registry() {
+        return registry;
     }
 
     @Override
@@ -64,10 +75,15 @@ public final class Sessions implements SessionService {
         if (shared == null) {
             return null;
         }
+        String name = Objects.requireNonNullElse(user.name(), "");
+        SessionOrigin origin = new SessionOrigin(name, name, tablePrefix, user.peer(), SessionOrigin.Route.JDBC);
+        // The numbers are random, so the nodes of a cluster need not agree on them.
+        int number = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
         ServedSession session = new ServedSession(
                 user,
                 client,
-                sender -> new SessionState(messages, shared.workspace(), limits, sender),
+                (control, sender) -> new SessionState(
+                        messages, shared.workspace(), limits, registry.enter(number, origin, control), sender),
                 workers,
                 this::leave);
         enter(session, shared);
@@ -150,6 +166,7 @@ public final class Sessions implements SessionService {
 
     private @Nullable Duration look() {
         open.forEach(WatchedSession::look);
+        registry.endIdleTransactions();
         bound(WatchedSession::heldBytes, limits.heldBytes(), QueryErrorCode.MEMORY_EXCEEDED, "memory");
         bound(
                 WatchedSession::spilledBytes,

@@ -1,8 +1,6 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.scope.PrefixedStore;
-import io.partita.engine.api.scope.TablePrefix;
 import io.partita.engine.api.session.SessionService;
 import io.partita.planner.QueryEngine;
 import java.util.Objects;
@@ -40,7 +38,7 @@ public final class UserWorkspace {
     private synchronized QueryEngine open() {
         if (engine == null) {
             store = user.openStore(prefix);
-            engine = new QueryEngine(prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix)));
+            engine = new QueryEngine(store, null, prefix);
         }
         return engine;
     }

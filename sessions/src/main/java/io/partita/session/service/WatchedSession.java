@@ -1,9 +1,9 @@
 package io.partita.session.service;
 
-import io.partita.planner.model.error.QueryException;
+import io.partita.session.registry.SessionControl;
 
 /** A session of any protocol, as the watch of {@link Sessions} sees it. Any thread may call, and no method blocks. */
-public interface WatchedSession {
+public interface WatchedSession extends SessionControl {
     /** The watch calls this at each of its steps. */
     void look();
 
@@ -11,9 +11,6 @@ public interface WatchedSession {
     long heldBytes();
 
     long spilledBytes();
-
-    /** Ends the session. Its running statement fails with the reason. */
-    void end(QueryException reason);
 
     /** Its connection is closed. */
     void disconnected();

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SettingCall;
 import java.util.List;
 
 /**
@@ -17,8 +18,13 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
      * @param definition the mark of the definition that the request has executed, or 0
      */
     public record Effects(
-            Execution.Tally tally, List<Execution.Warning> warnings, DrawnNumbers.Values drawn, long definition) {
-        public static final Effects NONE = new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0);
+            Execution.Tally tally,
+            List<Execution.Warning> warnings,
+            DrawnNumbers.Values drawn,
+            long definition,
+            List<SettingCall> settingCalls) {
+        public static final Effects NONE =
+                new Effects(Execution.Tally.NOTHING, List.of(), DrawnNumbers.Values.NONE, 0, List.of());
     }
 
     /**

@@ -11,6 +11,7 @@ import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SettingCall;
 import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.session.ThrottleOptions;
 import io.partita.planner.model.session.TransactionOptions;
@@ -116,8 +117,16 @@ final class Revisions {
             .with(Execution.Progress.class, "task rows total")
             .adding(3, SessionOptions.class, "edition", 1)
             .adding(3, SessionOptions.class, "temporaryViews", List.of())
-            .with(TemporaryView.class, "name columns query")
+            .adding(3, SessionOptions.class, "temporarySchema", "")
+            .with(TemporaryView.class, "name columns query isOfFile")
             .adding(3, QueryErrorCode.class, "WRONG_STATE", QueryErrorCode.NOTHING_DRAWN)
+            .adding(3, QueryErrorCode.class, "TERMINATED", QueryErrorCode.CANCELLED)
+            .adding(3, QueryErrorCode.class, "IDLE_TRANSACTION", QueryErrorCode.CANCELLED)
+            .adding(3, QueryErrorCode.class, "UNKNOWN_DATABASE", QueryErrorCode.UNKNOWN_INDEX)
+            .adding(3, QueryErrorCode.class, "DUPLICATE_DATABASE", QueryErrorCode.DUPLICATE_OBJECT)
+            .adding(3, QueryErrorCode.class, "OBJECT_IN_USE", QueryErrorCode.INVALID_STATEMENT)
+            .adding(3, Reply.Effects.class, "settingCalls", List.of())
+            .with(SettingCall.class, "name value isLocal")
             .adding(3, WorkLimits.class, "maxWriteBytes", 0L)
             .adding(3, Reply.Held.class, "DRAFT", Reply.Held.WORK)
             .adding(3, SessionRequest.Commit.class, "sparesLocks", false)

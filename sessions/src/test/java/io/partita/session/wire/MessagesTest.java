@@ -49,7 +49,8 @@ class MessagesTest {
                     Execution.Tally.NOTHING,
                     List.of(new Execution.Warning("01P01", "a scan")),
                     new DrawnNumbers.Values(Map.of("s", 1L), "s"),
-                    5),
+                    5,
+                    List.of()),
             new Reply.Standing(Reply.Held.WORK, 1, false));
 
     static SessionRequest execute(List<@Nullable AttributeValue> values) {

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.planner.model.catalog.StoredNames;
 import java.io.BufferedWriter;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -103,8 +105,10 @@ final class PageRoutes {
 
     private Map<String, Object> rights(@Nullable String table) throws SQLException {
         try (Connection connection = database.connect()) {
-            String prefix = connection.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.TABLE_PREFIX);
-            CallerRights rights = database.rights(table == null ? null : prefix + table);
+            PartitaConnection own = connection.unwrap(PartitaConnection.class);
+            String prefix = own.getProperty(ConnectionProperty.TABLE_PREFIX)
+                    + Databases.prefixOf(own.getProperty(ConnectionProperty.DATABASE));
+            CallerRights rights = database.rights(table == null ? null : prefix + StoredNames.of(table));
             return Map.of("user", rights.user(), "denied", rights.denied(), "isReadOnly", connection.isReadOnly());
         }
     }

@@ -1,5 +1,8 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
@@ -258,5 +261,15 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public void close() {
         delegate.close();
+    }
+
+    @Override
+    public ActivityReport activity(ActivityRequest request) {
+        return delegate.activity(request);
+    }
+
+    @Override
+    public ActivitySource shareActivity(ActivitySource own) {
+        return delegate.shareActivity(own);
     }
 }

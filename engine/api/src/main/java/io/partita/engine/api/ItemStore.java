@@ -1,5 +1,8 @@
 package io.partita.engine.api;
 
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
@@ -289,6 +292,20 @@ public interface ItemStore extends AutoCloseable {
      */
     default @Nullable TableStatistics statistics(StatisticsRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " keeps no statistics");
+    }
+
+    /**
+     * Asks about the sessions of a server or cluster, as far as the caller's policies allow.
+     *
+     * @throws StoreException NOT_SUPPORTED unless the store is a client of a Partita server
+     */
+    default ActivityReport activity(ActivityRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no sessions");
+    }
+
+    /** Lets the other nodes of a cluster ask the registry of this process, and returns the registries of all. */
+    default ActivitySource shareActivity(ActivitySource own) {
+        return own;
     }
 
     /** The streams of all tables. */

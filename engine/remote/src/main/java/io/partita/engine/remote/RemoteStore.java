@@ -3,6 +3,8 @@ package io.partita.engine.remote;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.item.Item;
@@ -56,6 +58,7 @@ import io.partita.engine.remote.stream.RemoteStreams;
 import io.partita.engine.remote.table.BackedUpSchemas;
 import io.partita.engine.remote.table.Backoff;
 import io.partita.engine.remote.table.KnownKeys;
+import io.partita.engine.remote.table.RemoteActivity;
 import io.partita.engine.remote.table.RemoteRegions;
 import io.partita.engine.remote.table.RemoteTableControl;
 import io.partita.engine.remote.table.TableAttachments;
@@ -310,5 +313,10 @@ final class RemoteStore implements ItemStore, SessionDialler {
         snapshots.close();
         workers.shutdown();
         nodes.close();
+    }
+
+    @Override
+    public ActivityReport activity(ActivityRequest request) {
+        return RemoteActivity.of(nodes, probe, request);
     }
 }

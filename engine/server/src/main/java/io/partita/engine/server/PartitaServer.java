@@ -1,8 +1,12 @@
 package io.partita.engine.server;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivitySource;
+import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.engine.api.session.SessionHost;
+import io.partita.engine.api.session.SessionService;
 import io.partita.engine.server.access.ResourceAuthentication;
 import io.partita.engine.server.backup.BackupOperations;
 import io.partita.engine.server.call.MissingOperation;
@@ -18,6 +22,7 @@ import io.partita.engine.server.protocol.CrossOriginService;
 import io.partita.engine.server.protocol.Endpoint;
 import io.partita.engine.server.scaling.ScalingOperations;
 import io.partita.engine.server.session.SessionEntrance;
+import io.partita.engine.server.session.SurveySessions;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
 import io.partita.engine.server.table.DescribeRights;
@@ -33,6 +38,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -75,14 +81,19 @@ public final class PartitaServer implements AutoCloseable {
         Uploads uploads = new Uploads(Runtime.getRuntime().maxMemory() / 2, (delay, task) -> {
             Future<?> unused = background.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         });
-        Map<String, List<Operation>> operations = operations(store, states, resources, uploads, options.buckets());
+        SessionService service = SessionEntrance.startService(options.sessions());
+        ActivitySource activity = store.shareActivity(service == null ? ActivitySource.NONE : service.registry());
+        Map<String, List<Operation>> operations =
+                operations(store, states, resources, uploads, options.buckets(), activity);
         Authentication authentication = new ResourceAuthentication(options.authentication(), store, resources);
         Function<Authentication, HttpService> endpoints =
                 callers -> new Endpoint(operations, callers, store, options.observer(), resources, options.routers());
-        SessionEntrance sessions = SessionEntrance.start(
-                new SessionEntrance.Endpoints(authentication, endpoints, options.observer()),
-                new SessionEntrance.Tables(store, states, resources),
-                options.maxSessions());
+        SessionEntrance sessions = service == null
+                ? null
+                : new SessionEntrance(
+                        service,
+                        new SessionEntrance.Endpoints(authentication, endpoints, options.observer()),
+                        new SessionEntrance.Tables(store, states, resources));
         try {
             HttpListener listener = HttpListener.open(
                     options.address(),
@@ -90,6 +101,15 @@ public final class PartitaServer implements AutoCloseable {
                     options.limits(),
                     options.certificates(),
                     sessions);
+            TemporarySweep sweep = new TemporarySweep(store, UUID.randomUUID().toString());
+            new BackgroundLoop(
+                            background,
+                            () -> {
+                                sweep.step();
+                                return TemporarySweep.PAUSE;
+                            },
+                            failure -> TemporarySweep.PAUSE)
+                    .wakeAfter(TemporarySweep.PAUSE);
             return new PartitaServer(listener, states, sessions);
         } catch (IOException | RuntimeException failure) {
             states.close();
@@ -99,7 +119,12 @@ public final class PartitaServer implements AutoCloseable {
 
     /** All that a caller can ask for, by the version of the protocol that knows it. */
     static Map<String, List<Operation>> operations(
-            ItemStore store, TableStates states, Resources resources, Uploads uploads, Buckets buckets) {
+            ItemStore store,
+            TableStates states,
+            Resources resources,
+            Uploads uploads,
+            Buckets buckets,
+            ActivitySource activity) {
         List<Operation> operations =
                 new ArrayList<>(TableOperations.of(store, states, resources, InstantSource.system()));
         operations.addAll(ItemOperations.of(store, states, resources));
@@ -114,6 +139,7 @@ public final class PartitaServer implements AutoCloseable {
         own.add(new DescribeRights(store, resources));
         own.add(new DescribeViews(store, resources));
         own.add(new DescribeStatistics(store, resources));
+        own.add(new SurveySessions(store, resources, activity));
         operations.addAll(MissingOperation.ofDynamoDb());
         return Map.of(
                 VERSION,

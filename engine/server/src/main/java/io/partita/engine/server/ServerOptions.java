@@ -1,6 +1,7 @@
 package io.partita.engine.server;
 
 import io.partita.engine.api.objects.Buckets;
+import io.partita.engine.api.session.SessionRules;
 import io.partita.engine.server.http.Certificates;
 import io.partita.engine.server.http.HttpLimits;
 import io.partita.engine.server.protocol.AllowedOrigins;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  *     wait for anything
  * @param origins the web pages that may call it
  * @param buckets of exports and imports; they stay the caller's
- * @param maxSessions the most SQL sessions at a time; 0 for none
  */
 public record ServerOptions(
         InetSocketAddress address,
@@ -39,7 +39,7 @@ public record ServerOptions(
         Supplier<List<RouterAddress>> routers,
         AllowedOrigins origins,
         Buckets buckets,
-        int maxSessions) {
+        SessionRules sessions) {
     public static final int MAX_SESSIONS = 2_000;
 
     /** Whose the resources of a server are if nothing else is said. */
@@ -72,7 +72,7 @@ public record ServerOptions(
         private Supplier<List<RouterAddress>> routers = List::of;
         private AllowedOrigins origins;
         private Buckets buckets = Buckets.NONE;
-        private int maxSessions = MAX_SESSIONS;
+        private SessionRules sessions = SessionRules.of(MAX_SESSIONS);
 
         private Builder(InetSocketAddress address, Authentication authentication) {
             this.address = address;
@@ -126,7 +126,11 @@ public record ServerOptions(
         }
 
         public Builder maxSessions(int maxSessions) {
-            this.maxSessions = maxSessions;
+            return sessions(SessionRules.of(maxSessions));
+        }
+
+        public Builder sessions(SessionRules rules) {
+            this.sessions = rules;
             return this;
         }
 
@@ -143,7 +147,7 @@ public record ServerOptions(
                     routers,
                     origins,
                     buckets,
-                    maxSessions);
+                    sessions);
         }
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.StoreLocation;
+import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.embedded.EmbeddedItemStoreProvider;
 import io.partita.engine.server.call.MissingOperation;
@@ -76,7 +77,8 @@ class GuardedOperationsTest {
                             states,
                             new Resources("us-east-1", ServerOptions.ACCOUNT),
                             new Uploads(1 << 20, (delay, task) -> {}),
-                            Buckets.NONE)
+                            Buckets.NONE,
+                            ActivitySource.NONE)
                     .forEach((version, those) -> those.stream()
                             .filter(operation -> !(operation instanceof MissingOperation))
                             .forEach(operation -> operations.add(version + "." + operation.name())));
@@ -90,6 +92,8 @@ class GuardedOperationsTest {
         assertThat(operations.remove("Partita_20261101.SettleCommit")).isTrue();
         // It finds only the views of the tables that the caller may describe.
         assertThat(operations.remove("Partita_20261101.DescribeViews")).isTrue();
+        // Without a policy, it reaches only the sessions of the caller.
+        assertThat(operations.remove("Partita_20261101.SurveySessions")).isTrue();
         // These find only the targets of the tables that the caller may describe.
         assertThat(operations.removeIf(name -> name.matches("AnyScaleFrontendService\\.(Describe.*|.*Resource)")))
                 .isTrue();

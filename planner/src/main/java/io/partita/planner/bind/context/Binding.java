@@ -141,9 +141,14 @@ public record Binding(
 
     /** The same for a statement that writes a table. */
     public SqlTable table(Identifier name) {
+        return table(catalog.table(name).name(), name.position());
+    }
+
+    /** The same by a stored name, which no temporary table hides. */
+    public SqlTable table(String name, Position position) {
         catalog.endAbandonedChange(catalog.table(name), options);
         return checked(
-                catalog.settled(catalog.table(name), TableIntent.WRITE, options).writable(name.position()));
+                catalog.settled(catalog.table(name), TableIntent.WRITE, options).writable(position));
     }
 
     /** The table, after a warning if its schema record cannot be read. */

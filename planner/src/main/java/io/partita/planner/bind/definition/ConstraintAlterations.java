@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PendingChange.Follower;
@@ -244,6 +245,11 @@ final class ConstraintAlterations {
                         DefinitionBinder.current(
                                         draft.binding, draft.binding.catalog().table(rule.table()))
                                 .writable(rule.table().position()));
+        if (StoredNames.isTemporary(parent.name) != StoredNames.isTemporary(draft.name)) {
+            throw Refusal.invalid(
+                    "a foreign key cannot join a temporary table and a permanent one",
+                    rule.table().position());
+        }
         List<String> referenced = rule.referenced().isEmpty()
                 ? parent.key
                 : rule.referenced().stream().map(parent.scope()::name).toList();
@@ -277,7 +283,7 @@ final class ConstraintAlterations {
 
     private boolean isOwn(Identifier table) {
         String own = draft.before == null ? draft.name : draft.before.name();
-        return table.text().equals(own)
+        return draft.binding.catalog().wouldMean(table, own)
                 || (!table.quoted()
                         && table.text().equalsIgnoreCase(own)
                         && !draft.binding.catalog().hasTable(table.text()));

@@ -5,6 +5,7 @@ import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -31,6 +32,11 @@ public final class DefinedNames {
 
     /** The table or view with which a new one of this name collides, or null. */
     public @Nullable Named colliding(Identifier name) {
+        if (StoredNames.isTemporary(catalog.newName(name))) {
+            return catalog.temporaryView(name)
+                    .map(Named.class::cast)
+                    .orElseGet(() -> catalog.exactly(catalog.newName(name)));
+        }
         Named exact = catalog.exactly(name.text());
         return exact == null ? colliding(name, inOtherCase(name)) : exact;
     }
@@ -57,6 +63,10 @@ public final class DefinedNames {
      * @throws QueryException UNKNOWN_TABLE if only a case-sensitive name is similar, and the object must exist
      */
     public @Nullable Named target(Identifier name, boolean ifExists) {
+        String temporary = catalog.temporaryTable(name);
+        if (temporary != null) {
+            return catalog.exactly(temporary);
+        }
         Named exact = catalog.exactly(name.text());
         if (exact != null) {
             return exact;

@@ -12,6 +12,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PendingChange;
@@ -81,6 +82,10 @@ public final class DefinitionBinder {
                             reason -> binding.warnWithoutEffect(foreign.text(), reason),
                             () -> binding.warnWithoutEffect(foreign.text()));
             return new Plan.InOrder(List.of());
+        } else if (statement instanceof Statement.CreateDatabase create) {
+            return DatabaseBinder.create(create, binding);
+        } else if (statement instanceof Statement.DropDatabase drop) {
+            return new Plan.DroppingDatabase(drop.database().folded().text(), drop.ifExists(), drop.forces());
         } else if (statement instanceof Statement.OfTypes ofTypes) {
             return new UserTypeBinder(binding).bind(ofTypes);
         } else if (statement instanceof Statement.SetConstraints set) {
@@ -227,7 +232,7 @@ public final class DefinitionBinder {
                     "there is a view \"" + existing.name() + "\"; a table needs a name of its own",
                     name.position());
         }
-        return existing == null || existing.name().equals(name.text()) ? null : existing.name();
+        return existing == null || existing.name().equals(catalog.newName(name)) ? null : existing.name();
     }
 
     private String tableName(Identifier table) {
@@ -260,7 +265,10 @@ public final class DefinitionBinder {
                         found.child().name(), found.key().name(), null, List.of()));
             }
             plans.add(new Plan.DroppingTable(
-                    target == null ? name.text() : target.name(), drop.ifExists(), drop.dependents(), followers));
+                    target == null ? catalog.newName(name) : target.name(),
+                    drop.ifExists(),
+                    drop.dependents(),
+                    followers));
         });
         return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
     }
@@ -313,7 +321,7 @@ public final class DefinitionBinder {
                 .map(rename -> ((Alteration.RenameTo) rename).name())
                 .toList();
         SqlTable table = newNames.isEmpty() ? catalog.table(alter.table()) : target(alter.table());
-        for (Identifier name : newNames) {
+        for (Identifier name : StoredNames.isTemporary(table.name()) ? List.<Identifier>of() : newNames) {
             String other = collidingTable(name);
             if (other != null && !other.equals(table.name())) {
                 throw DefinedNames.taken(name, "table", other);

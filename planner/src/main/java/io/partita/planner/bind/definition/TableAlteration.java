@@ -15,6 +15,7 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -286,7 +287,7 @@ final class TableAlteration {
     private void rename(Identifier name) {
         String former = draft.name;
         String keyName = draft.keyName();
-        draft.name = name.text();
+        draft.name = StoredNames.renamed(draft.name, name);
         draft.constraints.replaceAll(each ->
                 each instanceof TableConstraint.ForeignKey key && key.parent().equals(former)
                         ? key.to(draft.name, key.referenced())

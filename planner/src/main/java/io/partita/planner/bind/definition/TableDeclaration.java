@@ -19,6 +19,7 @@ import io.partita.parser.syntax.Statement.KeyRole;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.model.catalog.NameCase;
+import io.partita.planner.model.catalog.OnCommit;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryException;
@@ -55,7 +56,7 @@ final class TableDeclaration {
 
     TableDeclaration(CreateTable statement, Binding binding) {
         this.statement = statement;
-        this.draft = new TableDraft(binding, statement.table().text());
+        this.draft = new TableDraft(binding, binding.catalog().newName(statement.table()));
         this.indexes = new IndexAlterations(draft);
         this.constraints = new ConstraintAlterations(draft, indexes);
         this.columns = new ColumnAlterations(draft, constraints, indexes);
@@ -66,6 +67,10 @@ final class TableDeclaration {
                 .findFirst();
         this.options = StorageOptions.without(statement.options(), binding);
         keyless.ifPresent(options::remove);
+        TemporaryOption.among(options).ifPresent(option -> {
+            options.remove(option);
+            draft.options.put(OnCommit.TAG, TemporaryOption.action(option).name());
+        });
         this.likes = statement.likes().stream()
                 .map(like -> new LikeClause(like, draft))
                 .toList();

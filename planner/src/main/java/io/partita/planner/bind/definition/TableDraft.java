@@ -17,6 +17,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableColumns;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
@@ -368,7 +369,8 @@ final class TableDraft {
 
     /** A name as PostgreSQL makes them: {@code orders_customer_fkey}, and then {@code orders_customer_fkey1}. */
     String freeName(Collection<String> mentioned, String suffix) {
-        String stem = Stream.concat(Stream.of(name), mentioned.stream()).collect(Collectors.joining("_"));
+        String stem = Stream.concat(Stream.of(StoredNames.shown(name)), mentioned.stream())
+                .collect(Collectors.joining("_"));
         String wanted = stem.substring(0, Math.min(stem.length(), 200)) + "_" + suffix;
         List<String> taken = partNames().stream().map(TableKeys::indexName).toList();
         return IntStream.iterate(0, number -> number + 1)

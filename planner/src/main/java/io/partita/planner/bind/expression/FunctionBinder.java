@@ -99,11 +99,19 @@ public final class FunctionBinder {
         }
         if (ofCatalog != null) {
             checkCount(call, ofCatalog.signature());
+            if (ofCatalog.isVolatile()) {
+                binding.sideEffects().add(SideEffect.AFFECTS_SESSION);
+                binding.stages().noteVolatileCall();
+            }
             return expressions.ofCatalog().call(ofCatalog, call.arguments());
         }
         checkCount(call, named.signature());
         if (binding.options().dialect().has(Meaning.POSTGRESQL_METADATA) && name.equalsIgnoreCase("VERSION")) {
             return new Scalar.Constant(ServerFacts.POSTGRESQL_VERSION);
+        }
+        if (named.signature().name().equals("CURRENT_DATABASE")) {
+            return new Scalar.Constant(
+                    AttributeValue.of(binding.catalog().databases().current()));
         }
         if (named.isNow()) {
             Scalar now = new Scalar.Now(SqlType.valueOf(named.signature().result()));
@@ -120,7 +128,7 @@ public final class FunctionBinder {
     /** The call of a function that gives another value each time; null for any other. */
     private @Nullable Scalar drawn(FunctionCall call) {
         String name = call.name().text().toUpperCase(Locale.ROOT);
-        AdvisoryFunction advisory = AdvisoryFunction.find(name);
+        AdvisoryFunction advisory = AdvisoryFunction.find(name, binding.catalog());
         if (advisory != null) {
             return AdvisoryCalls.bind(advisory, call, binding, expressions);
         }

@@ -9,6 +9,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.catalog.StoredNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,6 +69,6 @@ final class HintsOfTables {
         String name = hint.arguments().get(0);
         return source.isNamed(new Identifier(name, false, hint.position()))
                 || (source instanceof FromSource.OfTable table
-                        && table.scope().table().name().equalsIgnoreCase(name));
+                        && StoredNames.shown(table.scope().table().name()).equalsIgnoreCase(name));
     }
 }

@@ -7,6 +7,7 @@ import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.plan.AccessHints;
@@ -212,7 +213,7 @@ public final class HintBinder {
     private void requireTable(Hint hint) {
         String name = hint.arguments().get(0);
         boolean named = scope.isTable(new Identifier(name, false, hint.position()))
-                || scope.table().name().equalsIgnoreCase(name);
+                || StoredNames.shown(scope.table().name()).equalsIgnoreCase(name);
         if (!named) {
             throw BindingRefusals.hintOfUnknownTable(hint, name);
         }

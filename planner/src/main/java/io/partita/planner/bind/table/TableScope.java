@@ -15,6 +15,7 @@ import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.StatementNames;
@@ -77,14 +78,16 @@ public final class TableScope implements Scope {
     public PathExpression qualified(Identifier column) {
         Position at = column.position();
         return new PathExpression(
-                alias != null ? alias : new Identifier(view != null ? view.view() : table.name(), true, at),
+                alias != null
+                        ? alias
+                        : new Identifier(view != null ? view.view() : StoredNames.shown(table.name()), true, at),
                 List.of(new NameStep(column, Position.NONE)),
                 at);
     }
 
     /** Whether the name stands for the table: its alias or, without one, its own name. */
     public boolean isTable(Identifier name) {
-        String own = alias != null ? alias.text() : view != null ? view.view() : table.name();
+        String own = alias != null ? alias.text() : view != null ? view.view() : StoredNames.shown(table.name());
         return name.text().equals(own)
                 || (!name.quoted()
                         && (alias == null || !alias.quoted())
@@ -122,7 +125,10 @@ public final class TableScope implements Scope {
 
     /** Whether a bare name of the table means an attribute. Only a declared column hides an alias. */
     private boolean hidesTable(Identifier name) {
-        return (name.text().equalsIgnoreCase(table.name()) ? names.find(table, name) : column(name.text())).isPresent();
+        return (name.text().equalsIgnoreCase(StoredNames.shown(table.name()))
+                        ? names.find(table, name)
+                        : column(name.text()))
+                .isPresent();
     }
 
     /** A column of the view, what lies in one, or all of them as a map. */

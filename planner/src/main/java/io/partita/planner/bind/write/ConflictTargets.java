@@ -13,6 +13,7 @@ import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -112,7 +113,7 @@ final class ConflictTargets {
 
     private static ConflictTarget ofExpressions(
             Statement.ConflictOf conflict, List<TableConstraint.Unique> uniques, SqlTable table, Binding binding) {
-        ColumnScope columns = new ColumnScope(table.name(), table.columns(), table::holdsInstants);
+        ColumnScope columns = new ColumnScope(StoredNames.shown(table.name()), table.columns(), table::holdsInstants);
         Function<Stream<String>, Set<Scalar>> bound = texts -> texts.map(text ->
                         withoutTextCasts(columns.binder(text, binding.catalog()).bind(RuleText.parse(text))))
                 .collect(Collectors.toSet());

@@ -2,21 +2,29 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.StatementFormatter;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.script.ScriptReader;
+import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
+import java.util.Set;
 
 /** COPY: its columns and its format. */
 public record CopyBinder(Binding binding) {
     public Plan bind(Statement.CopyFrom copy) {
         SqlTable table = binding.table(copy.table());
+        requireUnhidden();
         TableScope scope = new TableScope(binding, table, null);
         List<String> columns = copy.columns().isEmpty()
                 ? table.definition().columns().stream()
@@ -38,6 +46,7 @@ public record CopyBinder(Binding binding) {
     public Plan bind(Statement.CopyTo copy) {
         List<ColumnDescription> columns =
                 new RelationBinder(binding).statement(copy.query()).query().columns();
+        requireUnhidden();
         return new Plan.CopyingOut(
                 StatementFormatter.format(copy.query()),
                 new CopyOptions(
@@ -46,5 +55,21 @@ public record CopyBinder(Binding binding) {
                                 columns.stream().map(ColumnDescription::label).toList(),
                                 binding)
                         .format());
+    }
+
+    /** The client executes COPY by statements of its own, which name no schema. */
+    private void requireUnhidden() {
+        Set<Integer> permanent = binding.options().temporarySchema().isEmpty()
+                ? Set.of()
+                : Qualifiers.read(binding.text(), Set.of()).permanent();
+        if (ScriptReader.tokens(binding.text())
+                .filter(token -> permanent.contains(token.offset()))
+                .anyMatch(token -> binding.catalog()
+                                .temporaryTable(new TypeName(token.text(), List.of(), Position.NONE).identifier())
+                        != null)) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "COPY cannot reach a table that a temporary one hides; drop or rename the temporary table");
+        }
     }
 }

@@ -42,7 +42,7 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
                 || (items.entity() == null && !binding.has(Meaning.WRITABLE_VIEWS))) {
             throw view.isNoTable(name.position());
         }
-        SqlTable table = binding.table(new Identifier(items.query().table().name(), true, name.position()));
+        SqlTable table = binding.table(items.query().table().name(), name.position());
         Entity entity = items.entity();
         return new WriteTarget(
                 entity == null ? table : table.through(entity),

@@ -1,8 +1,13 @@
 package io.partita.planner.execute.access;
 
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.pace.GrowingPause;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.LockHolders;
+import io.partita.planner.model.session.SessionObserver;
 import java.time.Duration;
+import java.util.List;
 
 /** The growing pauses of a statement that waits for other writers, up to the session's lock time-out. For one thread. */
 public final class Contention {
@@ -55,6 +60,15 @@ public final class Contention {
     /** Counts the time of a failed attempt towards the time-out. */
     public void spend(Duration time) {
         waited = waited.plus(time.abs());
+    }
+
+    public SessionObserver session() {
+        return execution.session();
+    }
+
+    /** Names the sessions that hold a lock, in parentheses after a blank. The text is empty if none is known, and without a wait, which has to fail quickly. */
+    public String holders(ItemStore store, Lock lock) {
+        return waited.isZero() ? "" : LockHolders.text(session(), store, List.of(lock));
     }
 
     public Duration waited() {

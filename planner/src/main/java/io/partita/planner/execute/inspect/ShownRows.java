@@ -23,6 +23,7 @@ import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.PackedKey;
@@ -109,7 +110,7 @@ public final class ShownRows {
     private RowCursor tables(@Nullable String pattern) {
         LikePattern like = LikePattern.of(pattern == null ? "%" : pattern, "");
         for (String name : catalog.tableNames()) {
-            TableDescription description = like.matches(name)
+            TableDescription description = like.matches(StoredNames.shown(name))
                             && !name.equals(SystemTable.SAMPLES.tableName())
                             && !name.equals(TableSchema.SYSTEM_TABLE)
                     ? listed(name).orElse(null)
@@ -117,7 +118,7 @@ public final class ShownRows {
             if (description != null) {
                 KeySchema key = description.definition().key();
                 add(
-                        name,
+                        StoredNames.shown(name),
                         names(description, key.partitions()),
                         names(description, key.sorts()),
                         TableKeys.declaredIndexes(description.definition()).size(),

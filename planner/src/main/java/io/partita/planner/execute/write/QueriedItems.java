@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The rows of a query as items: each its only column, or its columns under names. What is MISSING is not in the item. */
 public final class QueriedItems implements RowSource {
     private final RowCursor rows;
+    private long count;
     private final List<String> attributes;
 
     /**
@@ -28,7 +29,9 @@ public final class QueriedItems implements RowSource {
     public @Nullable AttributeValue next() {
         if (!rows.next()) {
             return null;
-        } else if (attributes.isEmpty()) {
+        }
+        count++;
+        if (attributes.isEmpty()) {
             AttributeValue item = rows.value(0);
             return item == null ? AttributeValue.nullValue() : item;
         }
@@ -43,6 +46,11 @@ public final class QueriedItems implements RowSource {
             }
         }
         return AttributeValue.of(item);
+    }
+
+    /** How many items it has given. */
+    public long count() {
+        return count;
     }
 
     @Override

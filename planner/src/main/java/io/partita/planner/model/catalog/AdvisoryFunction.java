@@ -17,6 +17,7 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.session.AdvisoryLocks;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.LockHolders;
 import io.partita.planner.model.type.SqlType;
 import java.time.Duration;
 import java.util.List;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One of PostgreSQL's functions for advisory locks. Its name says what it does. */
-public record AdvisoryFunction(String symbol) implements ScalarFunction {
+public record AdvisoryFunction(String symbol, SqlCatalog catalog) implements ScalarFunction {
     private static final Pattern NAMES =
             Pattern.compile("PG_((TRY_)?ADVISORY_(XACT_)?LOCK(_SHARED)?|ADVISORY_UNLOCK(_SHARED|_ALL)?)");
 
@@ -33,8 +34,8 @@ public record AdvisoryFunction(String symbol) implements ScalarFunction {
     private static final AttributeValue NOTHING = AttributeValue.of("");
 
     /** The function of a name in capitals, or null. */
-    public static @Nullable AdvisoryFunction find(String name) {
-        return NAMES.matcher(name).matches() ? new AdvisoryFunction(name) : null;
+    public static @Nullable AdvisoryFunction find(String name, SqlCatalog catalog) {
+        return NAMES.matcher(name).matches() ? new AdvisoryFunction(name, catalog) : null;
     }
 
     public static QueryException misplaced(Position position) {
@@ -111,6 +112,8 @@ public record AdvisoryFunction(String symbol) implements ScalarFunction {
         }
         throw new QueryException(
                 QueryErrorCode.LOCK_NOT_AVAILABLE,
-                "the advisory lock " + key + " is taken; try again, or raise lockTimeout");
+                "the advisory lock " + key + " is taken"
+                        + LockHolders.text(execution.session(), catalog.store(), List.of(lock))
+                        + "; try again, or raise lockTimeout");
     }
 }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +57,15 @@ public final class Sequences {
     private static final String CYCLES = "cycles";
 
     private final ItemStore store;
+    private final Predicate<String> isListed;
 
     /** The sequences of a store that is no transaction. */
     public Sequences(ItemStore store) {
+        this(store, name -> true);
+    }
+
+    Sequences(ItemStore store, Predicate<String> isListed) {
+        this.isListed = isListed;
         this.store = store;
     }
 
@@ -71,6 +78,7 @@ public final class Sequences {
     public List<Sequence> all() {
         return ask(() -> SystemTable.SEQUENCES.readAll(store, "")).stream()
                 .map(Sequences::sequence)
+                .filter(sequence -> isListed.test(sequence.name()))
                 .sorted(Comparator.comparing(Sequence::name))
                 .toList();
     }

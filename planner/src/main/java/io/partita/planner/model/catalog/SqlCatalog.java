@@ -4,7 +4,10 @@ import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.RecoveryWindow;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
@@ -14,16 +17,19 @@ import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TemporaryView;
 import io.partita.planner.model.statistics.StatisticsCache;
@@ -57,6 +63,7 @@ public final class SqlCatalog {
     private final Map<String, Long> unadopted;
 
     private final Map<String, View> temporary;
+    private final TemporaryNames temporaryNames;
 
     /**
      * The catalog of a store.
@@ -75,9 +82,11 @@ public final class SqlCatalog {
         this.cache = new CatalogCache(store, clock, refresher, upkeep);
         this.unadopted = new ConcurrentHashMap<>();
         this.temporary = Map.of();
+        this.temporaryNames = TemporaryNames.NONE;
     }
 
-    private SqlCatalog(SqlCatalog shared, Map<String, View> temporary) {
+    private SqlCatalog(SqlCatalog shared, Map<String, View> temporary, TemporaryNames temporaryNames) {
+        this.temporaryNames = temporaryNames;
         this.upkeep = shared.upkeep;
         this.store = shared.store;
         this.cache = shared.cache;
@@ -85,9 +94,13 @@ public final class SqlCatalog {
         this.temporary = temporary;
     }
 
-    /** The same catalog as a connection with just these temporary views sees it. They hide stored tables and views. */
-    public SqlCatalog with(List<TemporaryView> views) {
-        return views.isEmpty() && temporary.isEmpty()
+    /** The same catalog as a connection sees it. Its temporary views and tables hide stored ones. */
+    public SqlCatalog with(SessionOptions options) {
+        List<TemporaryView> views = options.temporaryViews();
+        return views.isEmpty()
+                        && temporary.isEmpty()
+                        && options.temporarySchema().isEmpty()
+                        && temporaryNames.equals(TemporaryNames.NONE)
                 ? this
                 : new SqlCatalog(
                         this,
@@ -101,21 +114,48 @@ public final class SqlCatalog {
                                                 view.query(),
                                                 List.of(),
                                                 Instant.EPOCH),
-                                        (first, last) -> last)));
+                                        (first, last) -> last)),
+                        new TemporaryNames(options.temporarySchema(), Qualifiers.NONE));
     }
 
-    /** The catalog without temporary views. */
+    /** The same catalog for a text whose names have these schemas. */
+    public SqlCatalog qualified(Qualifiers qualifiers) {
+        return temporary.isEmpty()
+                        && temporaryNames.prefix().isEmpty()
+                        && qualifiers.temporary().isEmpty()
+                ? this
+                : new SqlCatalog(this, temporary, new TemporaryNames(temporaryNames.prefix(), qualifiers));
+    }
+
+    /** The stored name that CREATE TABLE gives a table. */
+    public String newName(Identifier name) {
+        return temporaryNames.ofNew(name);
+    }
+
+    /** Whether a name means the table with a stored name, once that table exists. */
+    public boolean wouldMean(Identifier name, String stored) {
+        return StoredNames.isTemporary(stored)
+                ? !temporaryNames.isPermanent(name) && stored.equals(temporaryNames.within(name))
+                : temporaryTable(name) == null && stored.equals(StoredNames.of(name.text()));
+    }
+
+    /** The stored name of the temporary table that a name means, or null if it means none. */
+    public @Nullable String temporaryTable(Identifier name) {
+        return temporaryNames.find(name, this::hasTable);
+    }
+
+    /** The catalog without temporary views and tables. */
     public SqlCatalog stored() {
-        return with(List.of());
+        return with(SessionOptions.DEFAULT);
     }
 
     /** The catalog in which the query of a view is read. */
     public SqlCatalog within(View view) {
-        return view.equals(temporary.get(view.name())) ? this : stored();
+        return view.equals(temporary.get(view.name())) ? qualified(Qualifiers.read(view.query(), Set.of())) : stored();
     }
 
     public Optional<View> temporaryView(Identifier name) {
-        return temporary.isEmpty()
+        return temporary.isEmpty() || temporaryNames.isPermanent(name)
                 ? Optional.empty()
                 : Optional.ofNullable(NameMatch.of(name, temporary.keySet()).found())
                         .map(temporary::get);
@@ -132,7 +172,14 @@ public final class SqlCatalog {
             return own.get();
         }
         cache.catchUp();
-        SqlTable table = cache.known(name.text());
+        String hiding = temporaryTable(name);
+        if (hiding != null && !hasTable(hiding)) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE,
+                    "there is no temporary table \"" + name.text() + '"',
+                    name.position());
+        }
+        SqlTable table = hiding != null ? table(hiding) : cache.known(StoredNames.of(name.text()));
         if (table != null) {
             return table;
         }
@@ -150,18 +197,18 @@ public final class SqlCatalog {
     private Named lookUp(Identifier name) {
         SqlTable table;
         try {
-            table = cache.describe(name.text());
+            table = cache.describe(StoredNames.of(name.text()));
         } catch (QueryException failure) {
             return inOtherCase(name, failure);
         }
-        return table == null ? similar(name, views()) : table;
+        return table == null ? similar(name, temporaryNames.isPermanent(name) ? storedViews() : views()) : table;
     }
 
     /** A policy denies the name of a view, or one in another letter case, before the store says that no table has it. */
     private Named inOtherCase(Identifier name, QueryException failure) {
         if (failure.isDenial()) {
             try {
-                return similar(name, views());
+                return similar(name, temporaryNames.isPermanent(name) ? storedViews() : views());
             } catch (QueryException none) {
                 failure.addSuppressed(none);
             }
@@ -175,14 +222,15 @@ public final class SqlCatalog {
         if (exact != null) {
             return exact;
         }
-        List<String> names = new ArrayList<>(tableNames());
+        List<String> names = new ArrayList<>(
+                stored().tableNames().stream().map(StoredNames::shown).toList());
         names.addAll(all.keySet());
         NameMatch match = NameMatch.of(name, names);
         if (match.found() == null) {
             throw match.refusal(QueryErrorCode.UNKNOWN_TABLE, "there is no table", name.position());
         }
         View found = all.get(match.found());
-        return found == null ? table(match.found()) : found;
+        return found == null ? table(StoredNames.of(match.found())) : found;
     }
 
     /**
@@ -201,9 +249,10 @@ public final class SqlCatalog {
 
     /** The table of exactly this name as the store describes it now, or else the view; null if there is neither. */
     public @Nullable Named exactly(String name) {
-        SqlTable table = cache.describeOrRecover(name);
-        if (table == null && cache.known(name) != null) {
-            invalidate(name);
+        String stored = StoredNames.of(name);
+        SqlTable table = cache.describeOrRecover(stored);
+        if (table == null && cache.known(stored) != null) {
+            invalidate(stored);
         }
         return table == null ? views().get(name) : table;
     }
@@ -286,6 +335,32 @@ public final class SqlCatalog {
         return cache.find(name) != null;
     }
 
+    ItemStore store() {
+        return store;
+    }
+
+    /** Asks the registry of sessions, and warns of what its answer lacks. */
+    public List<StoredMap> activity(ActivityRequest request, Execution execution) {
+        try {
+            ActivityReport report = execution.session().ask(store, request);
+            report.gaps().forEach(gap -> execution.warn(new Execution.Warning(Execution.Warning.UNSEEN_SESSIONS, gap)));
+            return report.rows();
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw QueryException.of(failure);
+            }
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.UNSEEN_SESSIONS,
+                    "only a server, node or gateway of release 0.5.0 or later lists sessions and their statements"));
+            return List.of();
+        }
+    }
+
+    /** The database of this catalog, and the others beside it. */
+    public Databases databases() {
+        return Objects.requireNonNullElseGet(upkeep.databases(), () -> new Databases(store, Databases.DEFAULT));
+    }
+
     CatalogCache cache() {
         return cache;
     }
@@ -302,7 +377,7 @@ public final class SqlCatalog {
 
     /** The sequences; not cached. */
     public Sequences sequences() {
-        return new Sequences(store);
+        return new Sequences(store, temporaryNames::shows);
     }
 
     /** The table as the store describes it now, for a statement that changes its schema. */
@@ -498,6 +573,7 @@ public final class SqlCatalog {
         try {
             List<String> stored = store.listTables();
             return stored.stream()
+                    .filter(name -> !Databases.hides(name) && temporaryNames.shows(name))
                     .map(name -> name.startsWith(SystemTable.NEXT) ? listedName(name, stored) : name)
                     .filter(name -> !SystemTable.isCompanion(name))
                     .distinct()

@@ -109,7 +109,7 @@ public final class TableKeys {
     /** The same of a table with these options. */
     public static String keyName(String table, Map<String, String> options) {
         String stored = options.get(TableTraits.KEY_NAME_TAG);
-        return stored == null ? table + "_pkey" : nameOfTag(stored);
+        return stored == null ? StoredNames.shown(table) + "_pkey" : nameOfTag(stored);
     }
 
     /** The reverse of {@link #tagOfKeyName}. */

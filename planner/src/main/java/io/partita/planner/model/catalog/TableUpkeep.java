@@ -1,11 +1,13 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.lease.Leases;
+import io.partita.engine.api.scope.Databases;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** What the catalog needs from the layers above it for tables with rules, and for views. */
 public interface TableUpkeep {
@@ -49,4 +51,9 @@ public interface TableUpkeep {
     UUID randomUuid();
 
     List<Column> columns(View view, SqlCatalog catalog);
+
+    /** Null if the store of the catalog is that of the default database. */
+    default @Nullable Databases databases() {
+        return null;
+    }
 }

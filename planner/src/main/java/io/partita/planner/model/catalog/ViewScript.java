@@ -52,7 +52,8 @@ public record ViewScript(String origin, String text, int edition) {
         TemporaryView view = new TemporaryView(
                 create.view().text(),
                 create.columns().stream().map(Identifier::text).toList(),
-                mark + View.text(statement.substring(begin), dialect));
+                mark + View.text(statement.substring(begin), dialect),
+                true);
         if (create.orReplace() || !views.containsKey(view.name())) {
             views.put(view.name(), view);
         } else if (!create.ifNotExists()) {

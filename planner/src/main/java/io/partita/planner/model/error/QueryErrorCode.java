@@ -84,6 +84,14 @@ public enum QueryErrorCode {
     /** Only ever for a time-out that the caller set. */
     TIMED_OUT("57P05"),
     SESSION_CLOSED("08003"),
+    /** An operator has ended the session. */
+    TERMINATED("57P01"),
+    /** The session has ended, because its transaction was idle for too long. */
+    IDLE_TRANSACTION("25P03"),
+    UNKNOWN_DATABASE("3D000"),
+    DUPLICATE_DATABASE("42P04"),
+    /** A database has sessions. */
+    OBJECT_IN_USE("55006"),
     /** A failure that the store reported; the cause is its exception, and the SQLSTATE follows from its code. */
     STORE("58000");
 

@@ -134,4 +134,12 @@ public final class QueryException extends RuntimeException {
                 || code == QueryErrorCode.TYPE_MISMATCH
                 || code == QueryErrorCode.GENERATED_COLUMN;
     }
+
+    /** Tools look for PostgreSQL's words before they create the database. */
+    public static QueryException unknownDatabase(String name) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_DATABASE,
+                "database \"" + name
+                        + "\" does not exist; in the database partita, SHOW DATABASES lists them, and CREATE DATABASE adds one");
+    }
 }

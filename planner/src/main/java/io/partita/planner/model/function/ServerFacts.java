@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Objects;
 
 /** The results of VERSION() and CURRENT_SETTING(). */
 public final class ServerFacts {
@@ -25,6 +27,18 @@ public final class ServerFacts {
     private ServerFacts() {}
 
     static AttributeValue setting(Inputs in) {
+        String name = in.text(0).toLowerCase(Locale.ROOT);
+        Execution execution = in.arguments().execution();
+        if (execution != null && Setting.isOfProgram(name)) {
+            String value = execution.settingCalls().stream()
+                    .filter(call -> call.name().equals(name))
+                    .map(call -> Objects.requireNonNullElse(call.value(), ""))
+                    .reduce((earlier, later) -> later)
+                    .orElse(execution.settings().get(name));
+            if (value != null) {
+                return AttributeValue.of(value);
+            }
+        }
         for (Setting setting : Setting.listed().toList()) {
             if (setting.name().equalsIgnoreCase(in.text(0))) {
                 return AttributeValue.of(setting.valueIn(in.arguments().execution()));
@@ -39,10 +53,7 @@ public final class ServerFacts {
 
     static AttributeValue backend(Inputs in) {
         Execution execution = in.arguments().execution();
-        return AttributeValue.of(
-                execution == null
-                        ? 0
-                        : Long.parseLong(execution.settings().getOrDefault(PostgresqlSettings.BACKEND, "0")));
+        return AttributeValue.of(execution == null ? 0 : execution.session().number());
     }
 
     /** The build writes the version into a resource. */

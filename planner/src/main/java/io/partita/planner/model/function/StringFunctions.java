@@ -1,9 +1,9 @@
 package io.partita.planner.model.function;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.scope.Databases;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.LibraryFunction.Body;
-import io.partita.planner.model.session.PostgresqlSettings;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
@@ -174,8 +174,8 @@ final class StringFunctions {
                     "SESSION_USER"),
             strict(
                     "CURRENT_DATABASE() STRING",
-                    "always partita",
-                    in -> AttributeValue.of(PostgresqlSettings.DATABASE),
+                    "the name of the database",
+                    in -> AttributeValue.of(Databases.DEFAULT),
                     "CURRENT_CATALOG"),
             strict(
                     "CURRENT_SETTING(name STRING [, optional BOOLEAN]) STRING",
@@ -183,7 +183,7 @@ final class StringFunctions {
                     ServerFacts::setting),
             strict(
                     "PG_BACKEND_PID() INTEGER",
-                    "the number of a session of PostgreSQL's protocol, else 0",
+                    "the number of the session in a server or gateway, else 0",
                     ServerFacts::backend),
             strict("CURRENT_SCHEMA() STRING", "always public", in -> AttributeValue.of("public")),
             strict(

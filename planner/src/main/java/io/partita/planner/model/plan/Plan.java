@@ -102,7 +102,7 @@ public sealed interface Plan {
     /** LOCK TABLE. */
     record LockingTables(List<Lock> locks, boolean waits) implements Plan {}
 
-    /** A query that calls the functions of advisory locks: those of its transaction, or else those of its connection. */
+    /** A query that runs to its end, because it calls functions on sessions or on advisory locks: those of its transaction, or else those of its connection. */
     record AdvisoryLocking(Reading query, boolean isOfTransaction, boolean takesLocks) implements Plan {}
 
     /** Items written by their keys. */
@@ -138,6 +138,16 @@ public sealed interface Plan {
     record UndoingJob(String job, double rate) implements Bulk {}
 
     record DroppingJob(String job, boolean ifExists) implements Bulk {}
+
+    /** A statement on a whole database, which belongs to no transaction. */
+    sealed interface OfDatabase extends Plan {
+        String name();
+    }
+
+    record CreatingDatabase(String name, boolean ifNotExists) implements OfDatabase {}
+
+    /** DROP DATABASE. If it forces, it ends the sessions of that database first. */
+    record DroppingDatabase(String name, boolean ifExists, boolean forces) implements OfDatabase {}
 
     /** Removes and adds temporary views, which the connection keeps. */
     record ChangingTemporaryViews(List<String> dropped, List<TemporaryView> created) implements Plan {}

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public final class Execution extends CallLimit {
 
     private @Nullable Execution parent;
     private @Nullable Object catalogState;
+    private SessionObserver session = outer instanceof Execution around ? around.session : SessionObserver.NONE;
+    private List<SettingCall> settingCalls = List.of();
     private volatile boolean cancelled;
     private volatile boolean isOnTrial;
     private final AtomicLong effects = new AtomicLong();
@@ -137,6 +140,7 @@ public final class Execution extends CallLimit {
         child.clock = clock;
         child.readCheck = readCheck;
         child.settings = settings;
+        child.session = session;
         child.writePace = writePace;
         return child;
     }
@@ -179,6 +183,30 @@ public final class Execution extends CallLimit {
 
     public Map<String, String> settings() {
         return settings;
+    }
+
+    /** Notes a call of SET_CONFIG, which the connection carries out after the statement. */
+    public synchronized void request(SettingCall call) {
+        settingCalls = Stream.concat(
+                        settingCalls.stream()
+                                .filter(earlier ->
+                                        !earlier.name().equals(call.name()) || earlier.isLocal() != call.isLocal()),
+                        Stream.of(call))
+                .toList();
+        Setting.requireFew(settingCalls.size());
+    }
+
+    public List<SettingCall> settingCalls() {
+        return settingCalls;
+    }
+
+    /** Gives it the entry of its session, before it begins. */
+    public void runIn(SessionObserver entry) {
+        session = entry;
+    }
+
+    public SessionObserver session() {
+        return session;
     }
 
     /** The state of the catalog that all parts of the statement read. The first caller creates it. */
@@ -543,6 +571,9 @@ public final class Execution extends CallLimit {
         public static final String JOB = "01P62";
         /** An UPDATE removes an attribute that it reads, so a second run would assign NULL. */
         public static final String MOVED_ATTRIBUTE = "01P63";
+
+        /** The registry of sessions lacks a node, some locks, or the session that was named. */
+        public static final String UNSEEN_SESSIONS = "01P64";
 
         public static Warning withoutEffect(String words) {
             return new Warning(

@@ -55,6 +55,8 @@ public enum Meaning {
     POSTGRESQL_NAMES,
     /** Metadata has PostgreSQL's product name, schema and lower case. */
     POSTGRESQL_METADATA,
+    /** CREATE TABLE … AS reports the number of its rows. */
+    COUNTED_COPIES,
     /** A block comment may contain block comments. */
     NESTED_COMMENTS(2, 1),
     /** A column of a SQL table that one statement drops and adds is a new column. */
@@ -74,7 +76,9 @@ public enum Meaning {
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */
-    COPIES_WITHOUT_KEYS(Meaning.NEVER, 2);
+    COPIES_WITHOUT_KEYS(Meaning.NEVER, 2),
+    /** PostgreSQL's port refuses the name of a database that does not exist. */
+    NAMED_DATABASES(Meaning.NEVER, 2);
 
     private static final int NEVER = Integer.MAX_VALUE;
 

@@ -8,10 +8,10 @@ public final class PostgresqlSettings {
     public static final int MAJOR_VERSION = 15;
 
     public static final String VERSION = MAJOR_VERSION + ".0";
-    public static final String DATABASE = "partita";
+
     public static final String SCHEMA = "public";
 
-    /** The unlisted setting that PG_BACKEND_PID() gives. */
+    /** The unlisted setting by which a gateway passes the number of its session on to a server. */
     public static final String BACKEND = "backend";
 
     private PostgresqlSettings() {}

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
  * @param pushesDown whether Partita's engine computes conditions, partial aggregates and the like where the items are
  * @param isInUtc whether the session computes times in UTC, as the expressions of indexes do
  * @param edition selects between released meanings and their successors
+ * @param temporarySchema the prefix of the temporary tables of the connection; empty until it has one
  */
 public record SessionOptions(
         Dialect dialect,
@@ -48,7 +49,8 @@ public record SessionOptions(
         boolean pushesDown,
         boolean isInUtc,
         int edition,
-        List<TemporaryView> temporaryViews) {
+        List<TemporaryView> temporaryViews,
+        String temporarySchema) {
 
     public static final SessionOptions DEFAULT = new SessionOptions(
             Dialect.SQL,
@@ -69,7 +71,8 @@ public record SessionOptions(
             true,
             true,
             1,
-            List.of());
+            List.of(),
+            "");
 
     /** The smaller of 256 MB and a quarter of the heap. */
     private static long defaultIntermediateBytes() {
@@ -183,6 +186,10 @@ public record SessionOptions(
         return with(copy -> copy.temporaryViews = value);
     }
 
+    public SessionOptions withTemporarySchema(String value) {
+        return with(copy -> copy.temporarySchema = value);
+    }
+
     public SessionOptions withEdition(int value) {
         return with(copy -> copy.edition = value);
     }
@@ -231,7 +238,8 @@ public record SessionOptions(
                 pushesDown,
                 copy.isInUtc,
                 copy.edition,
-                copy.temporaryViews);
+                copy.temporaryViews,
+                copy.temporarySchema);
     }
 
     /** A mutable copy of these options. */
@@ -252,5 +260,6 @@ public record SessionOptions(
         boolean isInUtc = isInUtc();
         int edition = edition();
         List<TemporaryView> temporaryViews = temporaryViews();
+        String temporarySchema = temporarySchema();
     }
 }

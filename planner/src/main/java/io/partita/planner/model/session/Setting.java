@@ -1,5 +1,7 @@
 package io.partita.planner.model.session;
 
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,12 +27,14 @@ public record Setting(String name, Effect effect, String initial, String descrip
     public static final String DEFAULT_READ_ONLY = "default_transaction_read_only";
     public static final String ISOLATION = "transaction_isolation";
     public static final String READ_ONLY = "transaction_read_only";
+    public static final String APPLICATION = "application_name";
+    public static final String IDLE_TIMEOUT = "idle_in_transaction_session_timeout";
     public static final String AUTHORIZATION = "session_authorization";
 
     /** Begins the name of a connection property. */
     public static final String PROPERTY = "partita.";
 
-    private static final String APPLICATION = "application_name";
+    private static final int MOST_VALUES = 200;
     private static final String DATE_STYLE = "DateStyle";
     private static final String ANY = ".{0,1000}";
     private static final String ON = "on|true|yes|1";
@@ -51,6 +55,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
         OF_CLIENT,
         /** PostgreSQL's port acts on the value. Other connections refuse it, because JDBC has methods for it. */
         OF_PORT,
+        /** A session in a server or gateway acts on the value. Other connections only warn. */
+        OF_SESSION,
         /** Every connection acts on the value. */
         OF_CONNECTION,
         /** It does what SET TRANSACTION does. */
@@ -75,6 +81,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
                     .taking(SWITCH, "on or off"),
             of("extra_float_digits", Effect.OF_CLIENT, "1", "floating-point numbers have their shortest exact text")
                     .taking("-?\\d{1,2}", "a whole number"),
+            of(IDLE_TIMEOUT, Effect.OF_SESSION, "0", "how long a transaction may be idle before its session ends")
+                    .taking(TimeoutText.FORM, TIMES),
             of("in_hot_standby", Effect.CONSTANT, "off", "whether the server takes no writes"),
             of("integer_datetimes", Effect.CONSTANT, "on", "whether times are exact"),
             of("IntervalStyle", Effect.FIXED, "postgres", "the text of intervals")
@@ -92,7 +100,7 @@ public record Setting(String name, Effect effect, String initial, String descrip
             of("role", Effect.OF_USER, "none", "the role that the session has assumed"),
             of("search_path", Effect.NONE, PostgresqlSettings.SCHEMA, "the only schema")
                     .taking(
-                            "(\"?(\\$user|pg_catalog)\"? ?, ?){0,2}\"?public\\b.*|",
+                            "(\"?(\\$user|pg_catalog)\"? ?, ?){0,2}\"?public\\b.*|\"?pg_catalog\"?|",
                             "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             of("server_encoding", Effect.CONSTANT, "UTF8", "the character set of stored text"),
             of(
@@ -129,8 +137,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
             "default_with_oids",
             "escape_string_warning",
             "foreign_key_checks",
-            "idle_in_transaction_session_timeout",
             "jit",
+            "synchronize_seqscans",
             "maintenance_work_mem",
             "row_security",
             "sql_notes",
@@ -151,7 +159,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
     /** Whether SHOW ALL has it. The others only answer the clients that ask for them by name. */
     public boolean isInShowAll() {
         return effect != Effect.OF_USER
-                && !List.of("in_hot_standby", "is_superuser", "lc_messages").contains(name);
+                && !List.of(IDLE_TIMEOUT, "in_hot_standby", "is_superuser", "lc_messages")
+                        .contains(name);
     }
 
     /** Returns the settings that SHOW knows, in alphabetical order. */
@@ -164,11 +173,27 @@ public record Setting(String name, Effect effect, String initial, String descrip
         if (name.startsWith(PROPERTY)) {
             return Optional.of(of(name.replace("_", ""), Effect.OF_PORT, "", ""));
         }
+        if (isOfProgram(name)) {
+            return Optional.of(of(name, Effect.OF_CONNECTION, "", ""));
+        }
         return FOREIGN.contains(name) || name.startsWith("enable_")
                 ? Optional.of(of(name, Effect.NONE, "", ""))
                 : ALL.stream()
                         .filter(setting -> setting.name.equalsIgnoreCase(name))
                         .findFirst();
+    }
+
+    /** Whether a name is one of a program's own, such as {@code app.tenant}. */
+    public static boolean isOfProgram(String name) {
+        return !name.startsWith(PROPERTY) && name.matches("\\w{1,63}(\\.\\w{1,63}){1,4}");
+    }
+
+    /** Refuses more values than a connection keeps. They travel with each of its statements. */
+    public static void requireFew(int values) {
+        if (values > MOST_VALUES) {
+            throw new QueryException(
+                    QueryErrorCode.LIMIT_EXCEEDED, "a connection has at most " + MOST_VALUES + " settings; RESET some");
+        }
     }
 
     public boolean takes(String value) {

@@ -2,6 +2,7 @@ package io.partita.planner.model.session;
 
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.time.ZoneId;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,14 @@ public record SettingChange(Setting setting, @Nullable String value) {
                 setting.name().equals(Setting.TIME_ZONE)
                         ? SessionZones.read(value, options, warnings).getId()
                         : setting.normalized(value));
+    }
+
+    /** The new value as SET_CONFIG answers it. */
+    public String shown(SessionOptions options) {
+        if (value == null) {
+            return setting.initial();
+        }
+        return setting.name().equals(Setting.TIME_ZONE) ? SessionZones.text(ZoneId.of(value), options) : value;
     }
 
     /** The dialect sql keeps the code with which its releases refuse these. */

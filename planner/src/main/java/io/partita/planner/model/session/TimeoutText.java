@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and writes time-outs as SET and SHOW have them. */
 public final class TimeoutText {
@@ -28,6 +29,11 @@ public final class TimeoutText {
         }
         BigDecimal millis = new BigDecimal(time.group(1)).multiply(BigDecimal.valueOf(MILLIS.get(time.group(2))));
         return Duration.ofMillis(Math.min(millis.setScale(0, RoundingMode.UP).longValue(), LONGEST.toMillis()));
+    }
+
+    /** Reads a value that another process has sent. One that is absent or malformed is zero. */
+    public static Duration readOrZero(@Nullable String text) {
+        return text != null && TIME.matcher(text).matches() ? read(text) : Duration.ZERO;
     }
 
     public static String of(Duration time) {

@@ -43,7 +43,8 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
     /** Whether a scalar has one value throughout an execution. */
     public static boolean isStable(Scalar scalar) {
         return scalar instanceof Scalar.Call call
-                ? (call.function().isDeterministic() || call.function() instanceof CatalogFunction)
+                ? (call.function().isDeterministic()
+                                || (call.function() instanceof CatalogFunction function && !function.isVolatile()))
                         && call.operands().stream().allMatch(CatalogFunction::isStable)
                 : scalar.isConstant();
     }
@@ -70,6 +71,11 @@ public record CatalogFunction(Definition definition, SqlCatalog catalog) impleme
     @Override
     public boolean isDeterministic() {
         return false;
+    }
+
+    @Override
+    public boolean isVolatile() {
+        return SessionFunctions.VOLATILE.contains(symbol());
     }
 
     @Override

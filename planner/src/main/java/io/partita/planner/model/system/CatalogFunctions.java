@@ -28,7 +28,7 @@ final class CatalogFunctions {
     private static final List<String> SIZE_UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB");
 
     static final Map<String, Definition> BY_NAME = Stream.of(
-                    conversions(), definitions(), facts(), ofModifiers(), ofAbsentObjects())
+                    conversions(), definitions(), facts(), ofModifiers(), ofAbsentObjects(), SessionFunctions.all())
             .flatMap(functions -> functions)
             .collect(Collectors.toUnmodifiableMap(
                     function -> function.signature().name(), function -> function));
@@ -130,8 +130,7 @@ final class CatalogFunctions {
                                 : "unknown (OID=" + call.number(0) + ")"),
                 of(
                         "PG_TABLE_IS_VISIBLE(relation NUMBER) BOOLEAN",
-                        call -> call.relation(PgRelation.class)
-                                .map(relation -> relation.namespace() != PgNamespace.INFORMATION_SCHEMA)),
+                        call -> call.relation(PgRelation.class).map(relation -> isVisible(relation, call.objects()))),
                 of(
                         "PG_TYPE_IS_VISIBLE(type NUMBER) BOOLEAN",
                         call -> call.objects().type(call.number(0)).map(type -> true)),
@@ -155,7 +154,9 @@ final class CatalogFunctions {
                         call -> call.relation(PgRelation.class).map(CatalogFunctions::totalBytes)),
                 of(
                         "PG_DATABASE_SIZE(database ANY) BIGINT",
-                        call -> isDatabase(call, 0)
+                        call -> means(
+                                        call.text(0),
+                                        call.objects().catalog().databases().current())
                                 ? call.objects()
                                         .all(PgTable.class)
                                         .mapToLong(CatalogFunctions::totalBytes)
@@ -172,9 +173,11 @@ final class CatalogFunctions {
                         call -> call.relation(PgRelation.OfSequence.class)
                                 .map(found -> RelationViews.lastValue(found.sequence()))),
                 of("PG_TABLESPACE_LOCATION(tablespace NUMBER) STRING", call -> ""),
-                // No schema holds temporary objects, and scans are not counted.
+                // A session sees only its own temporary objects, and scans are not counted.
                 of("PG_IS_OTHER_TEMP_SCHEMA(schema NUMBER) BOOLEAN", call -> false),
-                of("PG_MY_TEMP_SCHEMA() BIGINT", call -> 0),
+                of(
+                        "PG_MY_TEMP_SCHEMA() BIGINT",
+                        call -> call.objects().hasTemporarySchema() ? PgNamespace.PG_TEMP_1.oid() : 0),
                 of("PG_STAT_GET_NUMSCANS(relation NUMBER) BIGINT", call -> null),
                 of(
                         "PG_HAS_ROLE(userOrRole ANY, roleOrPrivilege ANY [, privilege STRING]) BOOLEAN",
@@ -224,11 +227,11 @@ final class CatalogFunctions {
                 .map(subject -> of("PG_GET_" + subject + "(object NUMBER [, pretty BOOLEAN]) STRING", call -> null));
     }
 
-    private static Definition of(String signature, Function<Call, ?> body) {
+    static Definition of(String signature, Function<Call, ?> body) {
         return of(signature, ValueForm.NONE, body);
     }
 
-    private static Definition of(String signature, ValueForm form, Function<Call, ?> body) {
+    static Definition of(String signature, ValueForm form, Function<Call, ?> body) {
         return new Definition(Signature.of(signature), form, body);
     }
 
@@ -247,6 +250,15 @@ final class CatalogFunctions {
                 });
     }
 
+    private static boolean isVisible(PgRelation relation, SchemaObjects objects) {
+        boolean isHidden = relation.namespace() == PgNamespace.PUBLIC
+                && objects.hasTemporarySchema()
+                && objects.all(PgRelation.class)
+                        .anyMatch(other -> other.namespace() == PgNamespace.PG_TEMP_1
+                                && other.name().equals(relation.name()));
+        return relation.namespace() != PgNamespace.INFORMATION_SCHEMA && !isHidden;
+    }
+
     private static boolean isUser(Call call, int place) {
         return List.of(call.objects().user(), String.valueOf(Oids.USER)).contains(call.text(place));
     }
@@ -263,8 +275,11 @@ final class CatalogFunctions {
     }
 
     private static boolean isDatabase(Call call, int place) {
-        return List.of(PostgresqlSettings.DATABASE, String.valueOf(DatabaseViews.DATABASE_OID))
-                .contains(call.text(place));
+        return call.objects().databases().anyMatch(name -> means(call.text(place), name));
+    }
+
+    private static boolean means(String nameOrOid, String database) {
+        return List.of(database, String.valueOf(Oids.ofDatabase(database))).contains(nameOrOid);
     }
 
     private static Optional<String> comment(Call call, int column) {

@@ -51,6 +51,13 @@ public final class CatalogView implements PgRelation {
         return new Definition<>(name, "", (objects, only) -> source.apply(objects));
     }
 
+    /** A view whose rows name their values after its columns. */
+    static <T extends Map<String, ?>> Definition<T> ofMaps(String name, Function<SchemaObjects, Stream<T>> source) {
+        Definition<T> definition = of(name, source);
+        definition.otherwise = (row, slot) -> row.get(slot.column().label());
+        return definition;
+    }
+
     /** A view whose source reads less if a condition gives the value of its key column. Without one, the source gets null. */
     static <T> Definition<T> keyed(
             String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
@@ -128,6 +135,7 @@ public final class CatalogView implements PgRelation {
         private final BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source;
         private final Map<String, ColumnDescription> retyped = new HashMap<>();
         private final Map<String, BiFunction<SchemaObjects, T, ?>> values = new HashMap<>();
+        private BiFunction<T, RelationShape.Slot, ?> otherwise = (row, slot) -> slot.blank();
 
         private Definition(
                 String name, String key, BiFunction<SchemaObjects, @Nullable AttributeValue, Stream<T>> source) {
@@ -156,6 +164,12 @@ public final class CatalogView implements PgRelation {
             return this;
         }
 
+        /** Adds the three columns by which {@code information_schema} names a table or view. */
+        Definition<T> ofRelation(Function<T, PgRelation> relation) {
+            return qualified("table", row -> relation.apply(row).name())
+                    .with("table_schema", row -> relation.apply(row).namespace().text());
+        }
+
         /** Adds the three columns by which {@code information_schema} names an object. */
         Definition<T> qualified(String prefix, Function<T, @Nullable String> value) {
             return with(prefix + "_catalog", (objects, row) -> value.apply(row) == null ? null : objects.database())
@@ -165,7 +179,8 @@ public final class CatalogView implements PgRelation {
 
         private List<Tuple> rows(List<RelationShape.Slot> slots, SchemaObjects objects, @Nullable AttributeValue only) {
             List<BiFunction<SchemaObjects, T, ?>> cells = new ArrayList<>();
-            slots.forEach(slot -> cells.add(values.getOrDefault(slot.column().label(), (any, row) -> slot.blank())));
+            slots.forEach(slot ->
+                    cells.add(values.getOrDefault(slot.column().label(), (any, row) -> otherwise.apply(row, slot))));
             return source.apply(objects, only)
                     .map(row -> new Tuple(cells.stream()
                             .map(value -> SystemCatalog.value(value.apply(objects, row)))

@@ -50,10 +50,10 @@ final class ColumnTypeViews {
                             "column_domain_usage",
                             objects -> PgAttribute.declared(objects).filter(row -> domainOf(row) != null))
                     .qualified("domain", ColumnTypeViews::domainOf)
-                    .qualified("table", row -> row.relation().name())
+                    .ofRelation(row -> row.relation())
                     .with("column_name", row -> row.column().name()),
             named(CatalogView.of("column_udt_usage", PgAttribute::declared), ColumnTypeViews::underlying)
-                    .qualified("table", row -> row.relation().name())
+                    .ofRelation(row -> row.relation())
                     .with("column_name", row -> row.column().name()),
             named(
                             CatalogView.of(

@@ -1,6 +1,5 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.session.Setting;
 import java.time.ZoneId;
 import java.util.List;
@@ -12,16 +11,15 @@ final class DatabaseViews {
     /** PostgreSQL's number of the encoding. */
     static final int UTF8 = 6;
 
-    static final long DATABASE_OID = 5;
     private static final long TABLESPACE_OID = 1663;
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
-            CatalogView.of("pg_namespace", objects -> Stream.of(PgNamespace.values()))
+            CatalogView.of("pg_namespace", SchemaObjects::namespaces)
                     .with("oid", PgNamespace::oid)
                     .with("nspname", PgNamespace::text)
                     .with("nspowner", schema -> Oids.USER),
-            CatalogView.of("pg_database", objects -> Stream.of(PostgresqlSettings.DATABASE))
-                    .with("oid", name -> DATABASE_OID)
+            CatalogView.of("pg_database", SchemaObjects::databases)
+                    .with("oid", Oids::ofDatabase)
                     .with("datname", name -> name)
                     .with("datdba", name -> Oids.USER)
                     .with("encoding", name -> UTF8)

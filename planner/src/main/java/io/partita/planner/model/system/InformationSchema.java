@@ -2,7 +2,7 @@ package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.catalog.Sequence;
-import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Map;
@@ -11,12 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The views of {@code information_schema}, that describe relations and schemas. */
 final class InformationSchema {
-    private record TableRow(String name, boolean isView) {}
+    private record TableRow(String name, boolean isView, PgNamespace schema) {}
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.keyed("tables", "table_name", InformationSchema::tables)
                     .qualified("table", TableRow::name)
-                    .with("table_type", row -> row.isView() ? "VIEW" : "BASE TABLE")
+                    .with("table_schema", row -> row.schema().text())
+                    .with(
+                            "table_type",
+                            row -> row.isView()
+                                    ? "VIEW"
+                                    : row.schema() == PgNamespace.PUBLIC ? "BASE TABLE" : "LOCAL TEMPORARY")
                     .with("is_insertable_into", row -> row.isView() ? null : "YES")
                     .with("is_typed", row -> "NO"),
             ColumnTypeViews.described(
@@ -28,7 +33,7 @@ final class InformationSchema {
                     .typed(
                             SqlType.BIGINT,
                             "ordinal_position character_maximum_length numeric_precision numeric_scale datetime_precision")
-                    .qualified("table", row -> row.relation().name())
+                    .ofRelation(row -> row.relation())
                     .with("column_name", row -> row.column().name())
                     .with("ordinal_position", PgAttribute::number)
                     .with("column_default", InformationSchema::byDefault)
@@ -61,25 +66,27 @@ final class InformationSchema {
                     .with("increment", sequence -> String.valueOf(sequence.increment()))
                     .with("cycle_option", sequence -> yesOrNo(sequence.limits().cycles())),
             CatalogView.of("views", objects -> objects.all(PgRelation.OfView.class))
-                    .qualified("table", PgRelation::name)
+                    .ofRelation(view -> view)
                     .with("view_definition", row -> row.view().writtenQuery())
                     .with("check_option", row -> "NONE")
                     .with("is_trigger_updatable is_trigger_deletable is_trigger_insertable_into", row -> "NO"),
             CatalogView.of(
                             "view_table_usage",
                             objects -> objects.all(PgRelation.OfView.class)
-                                    .flatMap(view ->
-                                            view.view().tables().stream().map(table -> Map.entry(view.name(), table))))
+                                    .flatMap(view -> view.view().tables().stream()
+                                            .map(table -> Map.entry(view.name(), StoredNames.shown(table)))))
                     .qualified("view", Map.Entry::getKey)
                     .qualified("table", Map.Entry::getValue),
-            CatalogView.of("information_schema_catalog_name", objects -> Stream.of(PostgresqlSettings.DATABASE))
+            CatalogView.of(
+                            "information_schema_catalog_name",
+                            objects -> Stream.of(objects.catalog().databases().current()))
                     .with("catalog_name", name -> name),
             CatalogView.of("collations", objects -> Stream.of("default"))
                     .with("collation_catalog", (objects, name) -> objects.database())
                     .with("collation_schema", name -> PgNamespace.PG_CATALOG.text())
                     .with("collation_name", name -> name)
                     .with("pad_attribute", name -> "NO PAD"),
-            CatalogView.of("schemata", objects -> Stream.of(PgNamespace.values()))
+            CatalogView.of("schemata", SchemaObjects::namespaces)
                     .with("catalog_name", (objects, schema) -> objects.database())
                     .with("schema_name", PgNamespace::text)
                     .with("schema_owner", (objects, schema) -> objects.user()),
@@ -101,10 +108,12 @@ final class InformationSchema {
     private static Stream<TableRow> tables(SchemaObjects objects, @Nullable AttributeValue only) {
         return objects.isOfPostgresql()
                 ? relations(objects, only).stream()
-                        .map(relation -> new TableRow(relation.name(), relation instanceof PgRelation.OfView))
+                        .map(relation -> new TableRow(
+                                relation.name(), relation instanceof PgRelation.OfView, relation.namespace()))
                 : Stream.concat(
-                        objects.tableNames(only).map(name -> new TableRow(name, false)),
-                        objects.views(only).map(view -> new TableRow(view.name(), true)));
+                        objects.tableNames(only)
+                                .map(name -> new TableRow(StoredNames.shown(name), false, PgNamespace.of(name))),
+                        objects.views(only).map(view -> new TableRow(view.name(), true, PgNamespace.PUBLIC)));
     }
 
     private static @Nullable String byDefault(SchemaObjects objects, PgAttribute row) {

@@ -1,8 +1,8 @@
 package io.partita.planner.model.system;
 
 import io.partita.parser.syntax.ConstraintClause;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.session.PostgresqlSettings;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -38,14 +38,19 @@ final class KeyViews {
                     .with("indexprs", PgIndex::expressions)
                     .with("indpred", PgIndex::condition),
             CatalogView.of("pg_indexes", objects -> objects.all(PgIndex.class))
-                    .with("schemaname", index -> PostgresqlSettings.SCHEMA)
+                    .with("schemaname", index -> index.namespace().text())
                     .with("tablename", index -> index.owner().name())
                     .with("indexname", PgIndex::name)
                     .with("indexdef", index -> index.definition(false)),
             CatalogView.of("pg_constraint", objects -> objects.constraints().values().stream())
                     .with("oid", PgConstraint::oid)
                     .with("conname", PgConstraint::name)
-                    .with("connamespace", row -> PgNamespace.PUBLIC.oid())
+                    .with(
+                            "connamespace",
+                            row -> (row.owner() == null
+                                            ? PgNamespace.PUBLIC
+                                            : row.owner().namespace())
+                                    .oid())
                     .with("contype", row -> row.kind().substring(0, 1).toLowerCase(Locale.ROOT))
                     .with("condeferrable", PgConstraint::isDeferrable)
                     .with("condeferred", PgConstraint::isDeferred)
@@ -74,7 +79,7 @@ final class KeyViews {
                     .with("conbin", PgConstraint::condition),
             CatalogView.of("table_constraints", KeyViews::ofTables)
                     .qualified("constraint", PgConstraint::name)
-                    .qualified("table", row -> row.owner().name())
+                    .ofRelation(row -> row.owner())
                     .with("constraint_type", PgConstraint::kind)
                     .with("is_deferrable", row -> InformationSchema.yesOrNo(row.isDeferrable()))
                     .with("initially_deferred", row -> InformationSchema.yesOrNo(row.isDeferred()))
@@ -122,7 +127,7 @@ final class KeyViews {
                             objects -> usages(objects)
                                     .filter(row -> row.constraint().condition() == null))
                     .qualified("constraint", row -> row.constraint().name())
-                    .qualified("table", row -> row.constraint().owner().name())
+                    .ofRelation(row -> row.constraint().owner())
                     .with("column_name", row -> row.constraint().columns().get(row.place()))
                     .with("ordinal_position", row -> row.place() + 1)
                     .with("position_in_unique_constraint", KeyViews::placeInParent),
@@ -141,6 +146,7 @@ final class KeyViews {
         return constraint
                 .foreignKey()
                 .map(TableConstraint.ForeignKey::parent)
+                .map(StoredNames::shown)
                 .orElse(constraint.owner().name());
     }
 

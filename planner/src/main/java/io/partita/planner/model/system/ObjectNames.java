@@ -7,9 +7,9 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.TypeNames;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +58,10 @@ final class ObjectNames {
 
     private Optional<Long> search(CatalogForm form, String text) {
         List<Identifier> written = PgText.parts(text);
-        List<Identifier> parts = written.size() == 3 && written.get(0).text().equals(PostgresqlSettings.DATABASE)
+        List<Identifier> parts = written.size() == 3
+                        && written.get(0)
+                                .text()
+                                .equals(objects.catalog().databases().current())
                 ? written.subList(1, 3)
                 : written;
         if (form == CatalogForm.REGTYPE) {
@@ -85,7 +88,10 @@ final class ObjectNames {
                 .filter(relation -> relation.name().equalsIgnoreCase(name.text()))
                 .filter(relation -> schema == null
                         ? relation.namespace() != PgNamespace.INFORMATION_SCHEMA
-                        : relation.namespace().text().equals(schema))
+                        : relation.namespace()
+                                .text()
+                                .equals(schema.equals("pg_temp") ? PgNamespace.PG_TEMP_1.text() : schema))
+                .sorted(Comparator.comparing(PgRelation::namespace))
                 .collect(Collectors.toMap(
                         PgRelation::name,
                         relation -> relation,

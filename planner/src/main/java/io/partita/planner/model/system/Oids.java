@@ -1,5 +1,6 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.scope.Databases;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
@@ -9,9 +10,11 @@ import java.util.zip.CRC32C;
  * Numbers the objects of one kind. An OID is a hash of the name, so all nodes and sessions agree on it without a stored counter.
  * Of two names with the same hash, the later one gets the next free number.
  */
-final class Oids {
+public final class Oids {
     /** The one role, which stands for the user of the session. */
     static final long USER = 10;
+
+    private static final long DEFAULT_DATABASE = 5;
 
     /** PostgreSQL keeps the lower numbers for itself. */
     private static final long FIRST = 16_384;
@@ -24,6 +27,15 @@ final class Oids {
 
     Oids(String kind) {
         this.kind = kind;
+    }
+
+    /** The OID of a table or view, unless its hash is that of another relation too. */
+    public static long ofTable(String name) {
+        return new Oids("relation").next(name);
+    }
+
+    static long ofDatabase(String name) {
+        return name.equals(Databases.DEFAULT) ? DEFAULT_DATABASE : new Oids("database").next(name);
     }
 
     long next(String... names) {

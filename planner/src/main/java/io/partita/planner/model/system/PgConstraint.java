@@ -2,6 +2,7 @@ package io.partita.planner.model.system;
 
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.planner.model.catalog.Column;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -35,7 +36,7 @@ record PgConstraint(
         List<PgConstraint> all = new ArrayList<>();
         Map<String, List<PgIndex>> keys = objects.all(PgIndex.class)
                 .filter(PgIndex::isUnique)
-                .collect(Collectors.groupingBy(index -> index.owner().name()));
+                .collect(Collectors.groupingBy(index -> index.owner().table().name()));
         for (PgTable table : objects.all(PgTable.class).toList()) {
             for (PgIndex key : keys.getOrDefault(table.name(), List.of())) {
                 if (key.isPrimary() || !key.unique().isIndex()) {
@@ -130,7 +131,7 @@ record PgConstraint(
     String definition(boolean isPretty) {
         String body;
         if (rule instanceof TableConstraint.ForeignKey key) {
-            body = PgText.names(key.columns()) + " REFERENCES " + PgText.name(key.parent())
+            body = PgText.names(key.columns()) + " REFERENCES " + PgText.name(StoredNames.shown(key.parent()))
                     + PgText.names(key.referenced())
                     + (key.matchesFull() ? " MATCH FULL" : "") + action("UPDATE", key.onUpdate())
                     + action("DELETE", key.onDelete())

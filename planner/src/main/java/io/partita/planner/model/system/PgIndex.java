@@ -104,6 +104,11 @@ record PgIndex(
     }
 
     @Override
+    public PgNamespace namespace() {
+        return owner.namespace();
+    }
+
+    @Override
     public List<Column> columns() {
         return numbers().stream()
                 .map(number -> number == 0
@@ -166,7 +171,7 @@ record PgIndex(
 
     String definition(boolean isPretty) {
         return "CREATE " + (isUnique() ? "UNIQUE " : "") + "INDEX " + PgText.name(name) + " ON "
-                + (isPretty ? "" : "public.") + PgText.name(owner.name())
+                + (isPretty ? "" : namespace().text() + ".") + PgText.name(owner.name())
                 + " USING " + method().text() + " " + partList() + (nullsAreEqual() ? " NULLS NOT DISTINCT" : "")
                 + (condition == null ? "" : " WHERE " + PgText.expression(condition, isPretty));
     }

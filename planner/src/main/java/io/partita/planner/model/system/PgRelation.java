@@ -25,10 +25,15 @@ interface PgRelation {
     }
 
     /** A view of the user. */
-    record OfView(long oid, View view, SqlCatalog catalog) implements PgRelation {
+    record OfView(long oid, View view, SqlCatalog catalog, boolean isTemporary) implements PgRelation {
         @Override
         public String name() {
             return view.name();
+        }
+
+        @Override
+        public PgNamespace namespace() {
+            return isTemporary ? PgNamespace.PG_TEMP_1 : PgNamespace.PUBLIC;
         }
 
         @Override
@@ -53,6 +58,11 @@ interface PgRelation {
         @Override
         public String name() {
             return sequence.name();
+        }
+
+        @Override
+        public PgNamespace namespace() {
+            return PgNamespace.of(sequence.name());
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.partita.planner.model.system;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.TableConstraint;
 import java.util.List;
@@ -16,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 record PgTable(long oid, SqlTable table) implements PgRelation {
     @Override
     public String name() {
-        return table.name();
+        return StoredNames.shown(table.name());
+    }
+
+    @Override
+    public PgNamespace namespace() {
+        return PgNamespace.of(table.name());
     }
 
     @Override

@@ -5,7 +5,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The views of {@code information_schema} about privileges. The user of the session appears as the owner of all that she sees. */
+/** The views of {@code information_schema} about privileges. The user of the session appears as the owner of all that she sees, without the writes that her policies are sure to refuse. */
 final class PrivilegeViews {
     private record Privilege<T>(T object, String action) {}
 
@@ -18,6 +18,17 @@ final class PrivilegeViews {
             ofColumns("role_column_grants"));
 
     private PrivilegeViews() {}
+
+    private static boolean mayHave(SchemaObjects objects, PgRelation relation, String privilege) {
+        String action = switch (privilege) {
+            case "SELECT" -> "GetItem";
+            case "INSERT" -> "PutItem";
+            case "UPDATE" -> "UpdateItem";
+            case "DELETE", "TRUNCATE" -> "DeleteItem";
+            default -> "UpdateTable";
+        };
+        return !(relation instanceof PgTable own) || objects.catalog().may(action, own.table());
+    }
 
     private static CatalogView.Definition<?> ofTables(String name) {
         return PrivilegeViews.<PgRelation>granted(
@@ -57,9 +68,11 @@ final class PrivilegeViews {
                         name,
                         "table_name",
                         (objects, only) -> source.apply(objects, InformationSchema.relations(objects, only))
-                                .flatMap(object -> Stream.of(actions).map(action -> new Privilege<>(object, action))))
+                                .flatMap(object -> Stream.of(actions)
+                                        .filter(action -> mayHave(objects, table.apply(object), action))
+                                        .map(action -> new Privilege<>(object, action))))
                 .with("grantor grantee", (objects, row) -> objects.user())
-                .qualified("table", row -> table.apply(row.object()).name())
+                .ofRelation(row -> table.apply(row.object()))
                 .with("privilege_type", Privilege::action)
                 .with("is_grantable", row -> "YES");
     }

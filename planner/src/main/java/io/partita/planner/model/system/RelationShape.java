@@ -11,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param oid 0 unless it is a table of {@code pg_catalog}. Clients have those numbers in their code
  */
-record RelationShape(String name, long oid, List<Slot> slots) {
+record RelationShape(String name, long oid, List<Slot> slots, List<Slot> ownSlots) {
     /** A column, and its value unless the definition of a view gives one. */
     record Slot(ColumnDescription column, @Nullable Object blank) {}
 
@@ -32,10 +31,16 @@ record RelationShape(String name, long oid, List<Slot> slots) {
                     .forEach(line -> {
                         String[] words = line.strip().split(" ", -1);
                         if (line.startsWith(" ")) {
-                            Stream.of(words).map(RelationShape::slot).forEach(shapes.get(shapes.size() - 1).slots::add);
+                            RelationShape shape = shapes.get(shapes.size() - 1);
+                            for (String word : words) {
+                                (word.startsWith("+") ? shape.ownSlots : shape.slots).add(slot(word.replace("+", "")));
+                            }
                         } else {
                             shapes.add(new RelationShape(
-                                    words[0], words.length > 1 ? Long.parseLong(words[1]) : 0, new ArrayList<>()));
+                                    words[0],
+                                    words.length > 1 ? Long.parseLong(words[1]) : 0,
+                                    new ArrayList<>(),
+                                    new ArrayList<>()));
                         }
                     });
             return shapes;
@@ -91,7 +96,7 @@ record RelationShape(String name, long oid, List<Slot> slots) {
     /** The columns that a star leaves out. A row has no transaction of its own, so it counts as frozen. */
     List<Slot> systemSlots() {
         return oid == 0
-                ? List.of()
+                ? ownSlots
                 : List.of(
                         new Slot(column("tableoid", "oid"), oid),
                         new Slot(column("xmin", "xid"), 2),

@@ -7,7 +7,6 @@ import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.TableConstraint;
-import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
@@ -77,7 +76,7 @@ final class RelationViews {
                     .with("relhasindex", relation -> relation instanceof PgTable table && table.hasIndex())
                     .with("relhastriggers", relation -> relation instanceof PgTable table && table.hasTriggers())
                     .with("relhasrules", relation -> relation instanceof PgRelation.OfView)
-                    .with("relpersistence", relation -> "p")
+                    .with("relpersistence", relation -> relation.namespace() == PgNamespace.PG_TEMP_1 ? "t" : "p")
                     .with("relreplident", relation -> relation instanceof PgTable ? "d" : "n")
                     .typed(SqlType.BIGINT, "reltuples relpages")
                     .with(
@@ -146,7 +145,7 @@ final class RelationViews {
                                     ? "a"
                                     : "i"),
             CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
-                    .with("schemaname", table -> PostgresqlSettings.SCHEMA)
+                    .with("schemaname", table -> table.namespace().text())
                     .with("tablename", PgTable::name)
                     .with("tableowner", (objects, table) -> objects.user())
                     .with("hasindexes", PgTable::hasIndex)
@@ -154,12 +153,14 @@ final class RelationViews {
                     .with("hastriggers", PgTable::hasTriggers)
                     .with("rowsecurity", table -> false),
             CatalogView.of("pg_views", objects -> objects.all(PgRelation.OfView.class))
-                    .with("schemaname", row -> PostgresqlSettings.SCHEMA)
+                    .with("schemaname", row -> row.namespace().text())
                     .with("viewname", row -> row.name())
                     .with("viewowner", (objects, row) -> objects.user())
                     .with("definition", row -> row.view().writtenQuery()),
             CatalogView.of("pg_sequences", SchemaObjects::sequences)
-                    .with("schemaname", sequence -> PostgresqlSettings.SCHEMA)
+                    .with(
+                            "schemaname",
+                            sequence -> PgNamespace.of(sequence.name()).text())
                     .with("sequencename", Sequence::name)
                     .with("sequenceowner", (objects, sequence) -> objects.user())
                     .with("data_type", sequence -> PostgresqlType.INT8.oid())

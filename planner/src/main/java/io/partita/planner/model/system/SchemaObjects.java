@@ -1,5 +1,8 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.syntax.Identifier;
@@ -7,14 +10,16 @@ import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.PostgresqlSettings;
+import io.partita.planner.model.session.TemporaryView;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +43,9 @@ final class SchemaObjects {
     private @Nullable Map<Long, PgRelation> relations;
     private @Nullable Map<Long, PgConstraint> constraints;
     private @Nullable List<PgType> types;
+    private @Nullable List<String> databases;
     private boolean mayList = true;
+    private final Map<ActivityRequest.Step, List<StoredMap>> activity = new EnumMap<>(ActivityRequest.Step.class);
 
     private SchemaObjects(SqlCatalog catalog, Arguments arguments, Execution execution) {
         this.catalog = catalog;
@@ -53,12 +60,24 @@ final class SchemaObjects {
                     QueryErrorCode.INVALID_VALUE, "the catalog cannot be read here; read it in a query");
         }
         return execution.catalogState(
-                SchemaObjects.class,
-                () -> new SchemaObjects(catalog.with(execution.options().temporaryViews()), arguments, execution));
+                SchemaObjects.class, () -> new SchemaObjects(catalog.with(execution.options()), arguments, execution));
     }
 
     Arguments arguments() {
         return arguments;
+    }
+
+    Execution execution() {
+        return execution;
+    }
+
+    SqlCatalog catalog() {
+        return catalog;
+    }
+
+    /** The sessions, locks or statements of the registry. */
+    synchronized Stream<StoredMap> activity(ActivityRequest.Step step) {
+        return activity.computeIfAbsent(step, absent -> catalog.activity(ActivityRequest.of(step), execution)).stream();
     }
 
     ObjectNames names() {
@@ -76,7 +95,7 @@ final class SchemaObjects {
     /** The name of the database in {@code information_schema}. */
     @Nullable
     String database() {
-        return isOfPostgresql() ? PostgresqlSettings.DATABASE : null;
+        return isOfPostgresql() ? catalog.databases().current() : null;
     }
 
     <T extends PgRelation> Stream<T> all(Class<T> kind) {
@@ -111,7 +130,7 @@ final class SchemaObjects {
         Map<Long, PgRelation> listed = relations();
         if (!mayList
                 && allowed(() -> catalog.named(name)).orElse(null) instanceof SqlTable table
-                && all(PgTable.class).noneMatch(known -> known.name().equals(table.name()))) {
+                && all(PgTable.class).noneMatch(known -> known.table().name().equals(table.name()))) {
             PgTable found = new PgTable(relationOids.next(table.name()), table);
             relations = new LinkedHashMap<>(listed);
             relations.put(found.oid(), found);
@@ -128,7 +147,8 @@ final class SchemaObjects {
                 .filter(view -> view.tables().stream()
                         .allMatch(
                                 table -> allowed(() -> catalog.hasTable(table)).isPresent()))
-                .forEach(view -> found.add(new PgRelation.OfView(oids.next(view.name()), view, catalog)));
+                .forEach(view -> found.add(new PgRelation.OfView(
+                        oids.next(view.name()), view, catalog, temporaryViews().anyMatch(view.name()::equals))));
         return found;
     }
 
@@ -150,7 +170,32 @@ final class SchemaObjects {
     }
 
     private static boolean isWanted(String name, @Nullable AttributeValue only) {
-        return !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(name)));
+        return !SystemTable.contains(name) && (only == null || only.equals(AttributeValue.of(StoredNames.shown(name))));
+    }
+
+    private Stream<String> temporaryViews() {
+        return execution.options().temporaryViews().stream()
+                .filter(view -> !view.isOfFile())
+                .map(TemporaryView::name);
+    }
+
+    boolean hasTemporarySchema() {
+        return !execution.options().temporarySchema().isEmpty()
+                || temporaryViews().findAny().isPresent();
+    }
+
+    Stream<PgNamespace> namespaces() {
+        return Stream.of(PgNamespace.values())
+                .filter(schema -> schema != PgNamespace.PG_TEMP_1 || hasTemporarySchema());
+    }
+
+    synchronized Stream<String> databases() {
+        try {
+            databases = databases == null ? catalog.databases().names() : databases;
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+        return databases.stream();
     }
 
     Stream<Sequence> sequences() {
@@ -176,8 +221,8 @@ final class SchemaObjects {
         return wanted.stream()
                 .flatMap(relation -> PgAttribute.of(
                         relation,
-                        relation instanceof PgTable
-                                ? sampled.getOrDefault(relation.name(), relation.columns())
+                        relation instanceof PgTable own
+                                ? sampled.getOrDefault(own.table().name(), relation.columns())
                                 : relation.columns()));
     }
 

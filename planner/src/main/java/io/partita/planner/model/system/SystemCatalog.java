@@ -1,6 +1,11 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.expression.StoredTimeText;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +23,9 @@ public final class SystemCatalog {
                     DatabaseViews.ALL,
                     ColumnTypeViews.ALL,
                     PrivilegeViews.ALL,
-                    UsageViews.ALL)
+                    UsageViews.ALL,
+                    ActivityViews.ALL,
+                    List.<CatalogView.Definition<?>>of(ColumnStatistics.VIEW))
             .flatMap(List::stream)
             .toList());
 
@@ -42,9 +49,16 @@ public final class SystemCatalog {
         return List.copyOf(views);
     }
 
-    /** Converts null, a text, a whole number, a truth value, or a list of these. */
-    static AttributeValue value(@Nullable Object value) {
-        if (value instanceof Number number) {
+    /** Converts null, a text, a number, a truth value, an instant, or a list of these. */
+    public static AttributeValue value(@Nullable Object value) {
+        if (value instanceof AttributeValue converted) {
+            return converted;
+        } else if (value instanceof Instant time) {
+            return AttributeValue.of(
+                    StoredTimeText.of(time.truncatedTo(ChronoUnit.MILLIS).atZone(ZoneOffset.UTC)));
+        } else if (value instanceof Double fraction) {
+            return AttributeValue.of(BigDecimal.valueOf(fraction));
+        } else if (value instanceof Number number) {
             return AttributeValue.of(number.longValue());
         } else if (value instanceof Boolean truth) {
             return AttributeValue.of(truth);

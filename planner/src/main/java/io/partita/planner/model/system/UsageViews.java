@@ -1,6 +1,5 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.session.PostgresqlSettings;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -8,8 +7,8 @@ import java.util.stream.Stream;
 final class UsageViews {
     static final List<CatalogView.Definition<?>> ALL = Stream.concat(
                     Stream.of("all", "user").flatMap(UsageViews::of),
-                    Stream.of(CatalogView.of("pg_stat_database", objects -> Stream.of(PostgresqlSettings.DATABASE))
-                            .with("datid", name -> DatabaseViews.DATABASE_OID)
+                    Stream.of(CatalogView.of("pg_stat_database", SchemaObjects::databases)
+                            .with("datid", Oids::ofDatabase)
                             .with("datname", name -> name)))
             .toList();
 
@@ -31,7 +30,7 @@ final class UsageViews {
     private static <T extends PgRelation> CatalogView.Definition<T> ofRelations(String name, Class<T> kind) {
         return CatalogView.of(name, objects -> objects.all(kind))
                 .with("relid", PgRelation::oid)
-                .with("schemaname", relation -> PostgresqlSettings.SCHEMA)
+                .with("schemaname", relation -> relation.namespace().text())
                 .with("relname", PgRelation::name);
     }
 

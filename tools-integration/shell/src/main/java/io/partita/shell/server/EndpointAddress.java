@@ -18,6 +18,7 @@ import java.util.Set;
 final class EndpointAddress {
     private static final Set<ConnectionProperty> OF_CONNECTIONS = EnumSet.of(
             ConnectionProperty.TABLE_PREFIX,
+            ConnectionProperty.DATABASE,
             ConnectionProperty.CACHE,
             ConnectionProperty.CACHE_BYTES,
             ConnectionProperty.CACHE_ITEM_SECONDS,

@@ -16,6 +16,7 @@ import io.partita.engine.server.metrics.RegionMetrics;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.table.TableStates.Delays;
 import io.partita.pgwire.PostgresqlListener;
+import io.partita.session.registry.SessionRegistry;
 import io.partita.shell.options.CreationNotice;
 import java.io.IOException;
 import java.time.Duration;
@@ -66,6 +67,9 @@ abstract class EngineCommand extends ServingCommand {
     private int maxSessions;
 
     @Mixin
+    private SessionFlags sessions = new SessionFlags();
+
+    @Mixin
     private ArchiveFlags archive = new ArchiveFlags();
 
     @Mixin
@@ -84,6 +88,8 @@ abstract class EngineCommand extends ServingCommand {
         super.check();
         if (billingSwitches != null && (!throttle || billingSwitches < 1 || billingSwitches > 100)) {
             throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
+        } else if (sessions.fault() != null) {
+            throw wrongUsage(String.valueOf(sessions.fault()));
         } else if (maxSessions < 0) {
             throw wrongUsage("--max-sessions takes a number from 0");
         } else if (archive.fault() != null) {
@@ -122,11 +128,15 @@ abstract class EngineCommand extends ServingCommand {
     final void configure(ServerOptions.Builder server) {
         server.delays(new Delays(tableDelay, tableDelay, tableDelay, timeToLiveDelay))
                 .buckets(buckets)
-                .maxSessions(maxSessions);
+                .sessions(sessions.rules(maxSessions));
     }
 
     @Override
     final List<String> openBeside(PartitaServer server, ServerOptions options) throws IOException {
+        new SessionMetrics(metrics()).registerResources(data());
+        if (server.sessions() != null && server.sessions().service().registry() instanceof SessionRegistry registry) {
+            new SessionMetrics(metrics()).register(registry);
+        }
         PostgresqlListener listener = postgresql.open(server, options);
         return listener == null
                 ? List.of()

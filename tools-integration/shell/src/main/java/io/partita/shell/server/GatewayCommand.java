@@ -114,6 +114,9 @@ public final class GatewayCommand implements Callable<Integer> {
             description = "The most sessions at a time. Default: ${DEFAULT-VALUE}")
     private int maxSessions;
 
+    @Mixin
+    private SessionFlags sessions = new SessionFlags();
+
     @Override
     public Integer call() throws InterruptedException {
         check();
@@ -149,6 +152,8 @@ public final class GatewayCommand implements Callable<Integer> {
             throw wrongUsage("clients send the gateway their secrets, so this --host needs --tls-cert and --tls-key");
         } else if (port < 0 || port > 65_535) {
             throw wrongUsage("--port must be from 0 to 65535");
+        } else if (sessions.fault() != null) {
+            throw wrongUsage(String.valueOf(sessions.fault()));
         } else if (maxSessions < 1 || (unitsPerHour != null && unitsPerHour < 0)) {
             throw wrongUsage("--max-sessions takes a number from 1, and --read-units-per-hour one from 0");
         }
@@ -172,7 +177,8 @@ public final class GatewayCommand implements Callable<Integer> {
 
     private GatewayEntrance entrance(DatabaseAddress address) {
         try {
-            return new GatewayEntrance(address.url(), address.properties(), !withoutAuthentication, maxSessions);
+            return new GatewayEntrance(
+                    address.url(), address.properties(), !withoutAuthentication, sessions.rules(maxSessions));
         } catch (SQLException wrong) {
             throw wrongUsage(String.valueOf(wrong.getMessage()));
         }

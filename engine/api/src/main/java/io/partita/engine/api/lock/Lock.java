@@ -40,6 +40,24 @@ public record Lock(
         return (isKept() && other.isKept()) ? !(mode.isWeak() && other.mode.isWeak()) : mode.conflictsWith(other.mode);
     }
 
+    /** The same lock under another name of its table. */
+    public Lock on(String otherTable) {
+        return new Lock(otherTable, key, mode, item);
+    }
+
+    public byte[] encode() {
+        ByteWriter writer = new ByteWriter(64);
+        write(writer);
+        return writer.toByteArray();
+    }
+
+    public static Lock decode(byte[] bytes) {
+        ByteReader reader = new ByteReader(bytes, 0, bytes.length, "A lock");
+        Lock lock = read(reader);
+        reader.checkEnd();
+        return lock;
+    }
+
     void write(ByteWriter writer) {
         writer.writeString(table);
         if (item != null) {

@@ -102,7 +102,8 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         }
     }
 
-    static <E extends Enum<E>> E constant(Class<E> type, ByteReader reader) {
+    /** Reads a constant by its name, and fails with CORRUPTION for an unknown one. */
+    public static <E extends Enum<E>> E constant(Class<E> type, ByteReader reader) {
         return constant(type, reader.readString(), reader);
     }
 

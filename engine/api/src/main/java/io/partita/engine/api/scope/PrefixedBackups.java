@@ -39,7 +39,7 @@ record PrefixedBackups(Backups backups, TablePrefix prefix) implements Backups {
         if (table == null) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
-                    "the whole database has tables without the prefix; name a table, or connect without tablePrefix");
+                    "the whole database has tables without the prefix; name a table, or connect without tablePrefix to the database partita");
         }
         return table;
     }

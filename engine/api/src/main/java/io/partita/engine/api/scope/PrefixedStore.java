@@ -4,6 +4,8 @@ import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
@@ -11,7 +13,6 @@ import io.partita.engine.api.capacity.HotKey;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.RegionReplica;
@@ -59,6 +60,11 @@ public final class PrefixedStore implements ItemStore {
     public PrefixedStore(ItemStore store, TablePrefix prefix) {
         this.store = store;
         this.prefix = prefix;
+    }
+
+    /** Returns the store itself for an empty prefix. */
+    public static ItemStore of(ItemStore store, String prefix) {
+        return prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix));
     }
 
     @Override
@@ -151,11 +157,12 @@ public final class PrefixedStore implements ItemStore {
 
     @Override
     public LockAnswer lock(LockRequest request) {
-        return store.lock(request.with(
-                request.step(),
-                request.locks().stream()
-                        .map(lock -> new Lock(prefix.stored(lock.table()), lock.key(), lock.mode(), lock.item()))
-                        .toList()));
+        return store.lock(request.with(request.step(), prefix.stored(request.locks())));
+    }
+
+    @Override
+    public ActivityReport activity(ActivityRequest request) {
+        return store.activity(request.withLocks(prefix.stored(request.locks())));
     }
 
     @Override

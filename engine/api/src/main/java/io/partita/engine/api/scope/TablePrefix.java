@@ -1,5 +1,6 @@
 package io.partita.engine.api.scope;
 
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
@@ -13,6 +14,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -62,6 +64,10 @@ public record TablePrefix(String text) {
                 table.size(),
                 table.indexes(),
                 table.schemaStatus());
+    }
+
+    public List<Lock> stored(List<Lock> locks) {
+        return locks.stream().map(lock -> lock.on(stored(lock.table()))).toList();
     }
 
     GetRequest stored(GetRequest read) {

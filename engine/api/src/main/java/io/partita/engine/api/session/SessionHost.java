@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 public interface SessionHost {
     SessionService service();
 
+    /** Whether a database exists under a table prefix. Every user may know that. */
+    boolean hasDatabase(String tablePrefix, String name);
+
     /** The user whom a client claims to be, or null if there is no valid access key with this id. */
     @Nullable
     KeyHolder find(String keyId, InetSocketAddress peer);

@@ -1,14 +1,16 @@
 package io.partita.engine.api.session;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivitySource;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The sessions of one server. Safe to share between threads. */
 public interface SessionService extends AutoCloseable {
     /** Found with {@link java.util.ServiceLoader}. */
     interface Provider {
-        SessionService start(int maxSessions);
+        SessionService start(SessionRules rules);
     }
 
     /** The authenticated user of a session. */
@@ -19,6 +21,9 @@ public interface SessionService extends AutoCloseable {
         /** The name by which the user's sessions are counted, or null on a server without users. */
         @Nullable
         String name();
+
+        /** The address of the client. */
+        InetSocketAddress peer();
 
         /** Whether the key is still valid. It does not block. */
         boolean isValid();
@@ -57,6 +62,9 @@ public interface SessionService extends AutoCloseable {
 
         void disconnected();
     }
+
+    /** What its sessions do. */
+    ActivitySource registry();
 
     /** Whether a value of the header Upgrade names a protocol of this service. */
     boolean speaks(String protocol);

@@ -99,9 +99,12 @@ public enum SystemTable {
                 || table.startsWith(JOB);
     }
 
-    /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, jobs, and guards, which are rebuilt. */
+    /** Whether a table, under any prefix, means nothing in a restored database: locks, samples, positions in streams, jobs, temporary tables, and guards, which are rebuilt. */
     public static boolean isPassing(String table) {
-        return table.contains(GUARDS) || table.contains(JOB) || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
+        return table.contains(GUARDS)
+                || table.contains(JOB)
+                || TemporarySchema.in(table) != null
+                || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
     }
 
     /** Whether a table holds the views, sequences or types of any prefix. It has a history as long as another table has one. */

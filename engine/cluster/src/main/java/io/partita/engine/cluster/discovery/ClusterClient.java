@@ -1,7 +1,11 @@
 package io.partita.engine.cluster.discovery;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
@@ -113,6 +117,13 @@ public final class ClusterClient {
         return ask(to, new ClusterRequest.Announcement(catalog))
                 .map(empty -> true)
                 .recover(failure -> failure.code() == ErrorCode.CORRUPTION);
+    }
+
+    /** Asks the registry of sessions of another node. */
+    public Pending<ActivityReport> activity(HostAndPort to, ActivityRequest request) {
+        return ask(to, new ClusterRequest.OfSessions(request))
+                .map(bytes -> ActivityReport.decode(
+                        new StoredMap(ItemEncoding.decode(bytes).attributes())));
     }
 
     /** Reports the capacity that the clients of this node have used. */

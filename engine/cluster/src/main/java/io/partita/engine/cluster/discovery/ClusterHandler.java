@@ -2,6 +2,7 @@ package io.partita.engine.cluster.discovery;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.discovery.ClusterRequest.Applied;
@@ -73,6 +74,8 @@ public final class ClusterHandler implements MessageHandler {
         } else if (request instanceof ClusterRequest.Announcement announcement) {
             source.learnCatalog(announcement.catalog());
             return new byte[0];
+        } else if (request instanceof ClusterRequest.OfSessions sessions) {
+            return ItemEncoding.encode(source.activity(sessions.request()).encode());
         } else if (request instanceof SupportedLevel) {
             ByteWriter writer = new ByteWriter(Integer.BYTES);
             writer.writeVariable(FeatureLevel.CURRENT);

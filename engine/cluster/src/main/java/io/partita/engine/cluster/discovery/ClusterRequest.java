@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
@@ -49,4 +50,7 @@ sealed interface ClusterRequest {
 
     /** Asks a node to answer when it has this version of the catalog, or a later one. */
     record Announcement(long catalog) implements ClusterRequest {}
+
+    /** Asks the registry of sessions of a node. */
+    record OfSessions(ActivityRequest request) implements ClusterRequest {}
 }

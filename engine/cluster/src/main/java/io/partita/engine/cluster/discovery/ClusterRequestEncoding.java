@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.network.HostAndPort;
@@ -28,6 +29,7 @@ import java.util.List;
  * level     nothing
  * capacity  length and bytes of the report
  * announce  version of the catalog
+ * sessions  length and bytes of the request
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -41,6 +43,7 @@ final class ClusterRequestEncoding {
     private static final int SUPPORTED_LEVEL = FIRST_KIND + 5;
     private static final int USED_CAPACITY = FIRST_KIND + 6;
     private static final int ANNOUNCEMENT = FIRST_KIND + 7;
+    private static final int OF_SESSIONS = FIRST_KIND + 8;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -90,6 +93,9 @@ final class ClusterRequestEncoding {
         } else if (request instanceof ClusterRequest.Announcement announcement) {
             writer.writeByte(ANNOUNCEMENT);
             writer.writeVariable(announcement.catalog());
+        } else if (request instanceof ClusterRequest.OfSessions sessions) {
+            writer.writeByte(OF_SESSIONS);
+            writer.writeBytes(sessions.request().encode());
         }
         return writer.toByteArray();
     }
@@ -126,6 +132,7 @@ final class ClusterRequestEncoding {
             case SUPPORTED_LEVEL -> new SupportedLevel();
             case USED_CAPACITY -> new ClusterRequest.UsedCapacity(reader.readBytes());
             case ANNOUNCEMENT -> new ClusterRequest.Announcement(reader.readVariableLong());
+            case OF_SESSIONS -> new ClusterRequest.OfSessions(ActivityRequest.decode(reader.readBytes()));
             default -> throw reader.corrupt("no request is of the kind " + kind);
         };
     }

@@ -1,5 +1,7 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
@@ -52,4 +54,7 @@ public interface ClusterSource {
 
     /** Returns when this process has a version of the catalog, or a later one. */
     void learnCatalog(long version);
+
+    /** Answers for the sessions of this process. */
+    ActivityReport activity(ActivityRequest request);
 }

@@ -132,6 +132,7 @@ public final class NodeProcess implements AutoCloseable {
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(view);
         TableControl tables = new TableControl(published, changes, sets, clock, options.partitionsPerTable());
+        NodeSurvey survey = new NodeSurvey(this::state, network, identity.name());
         this.capacity = new CapacityService(
                 new CapacityContext(
                         options.capacity(),
@@ -142,7 +143,7 @@ public final class NodeProcess implements AutoCloseable {
                         clock,
                         nanoTime,
                         environment.random().samples(),
-                        new NodeSurvey(this::state, network, identity.name())::reports),
+                        survey::reports),
                 () -> {});
         MoveRate rate = new MoveRate(options.network().moveBytesPerSecond(), nanoTime);
         BoundedClock bounded = new BoundedClock(environment.clock());
@@ -154,7 +155,7 @@ public final class NodeProcess implements AutoCloseable {
                 damagedReplicas,
                 new ReplicaKeeper.Parts(sets, changes::make, view, options, stamps, rate, environment));
         opened.add(hosted);
-        listen();
+        listen(survey);
         List<HostAndPort> founders = founders(join);
         openMetadata(directory, keeper, founders);
         this.scrubbing = new Scrubbing(
@@ -190,7 +191,7 @@ public final class NodeProcess implements AutoCloseable {
         EngineParts engine =
                 new EngineParts(view, changes, sets, routers, host::replicaSetIds, options.partitionsPerTable(), host);
         this.store = new BackedUpStore(
-                new SampledStore(new CapacityStore(routers.apply(published), capacity), engine),
+                survey.offeredBy(new SampledStore(new CapacityStore(routers.apply(published), capacity), engine)),
                 engine,
                 options.archive(),
                 opened::close);
@@ -279,8 +280,8 @@ public final class NodeProcess implements AutoCloseable {
                 .toList();
     }
 
-    private void listen() {
-        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity);
+    private void listen(NodeSurvey survey) {
+        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));

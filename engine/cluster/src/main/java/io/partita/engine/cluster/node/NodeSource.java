@@ -1,5 +1,8 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -20,6 +23,7 @@ final class NodeSource implements ClusterSource {
     private final HeartbeatWatch watch;
     private final DamagedReplicas damagedReplicas;
     private final CapacityService capacity;
+    private final ActivitySource sessions;
     private volatile boolean stopping;
 
     NodeSource(
@@ -27,7 +31,9 @@ final class NodeSource implements ClusterSource {
             HostedReplicas hosted,
             HeartbeatWatch watch,
             DamagedReplicas damagedReplicas,
-            CapacityService capacity) {
+            CapacityService capacity,
+            ActivitySource sessions) {
+        this.sessions = sessions;
         this.capacity = capacity;
         this.view = view;
         this.hosted = hosted;
@@ -88,6 +94,11 @@ final class NodeSource implements ClusterSource {
     @Override
     public void usedElsewhere(byte[] report) {
         capacity.add(report);
+    }
+
+    @Override
+    public ActivityReport activity(ActivityRequest request) {
+        return sessions.answer(request);
     }
 
     private HostedReplica group(int replicaSetId) {

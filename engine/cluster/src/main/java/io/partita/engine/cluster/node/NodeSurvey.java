@@ -1,8 +1,14 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
@@ -18,17 +24,50 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Asks all nodes at once how their replicas are. Safe for any number of threads. */
+/** Asks all nodes at once how their replicas are, or what their sessions do. Safe for any number of threads. */
 final class NodeSurvey {
     /** A person waits for the answer. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
     private final Supplier<ClusterState> state;
     private final ClusterClient client;
+    private volatile ActivitySource sessions = ActivitySource.NONE;
 
     NodeSurvey(Supplier<ClusterState> state, Messenger network, String self) {
         this.state = state;
         this.client = new ClusterClient(network, self, PATIENCE);
+    }
+
+    /** Returns a store through which the server of this node takes part in the surveys of sessions. */
+    ItemStore offeredBy(ItemStore store) {
+        return new ForwardingStore(store) {
+            @Override
+            public ActivitySource shareActivity(ActivitySource own) {
+                sessions = own;
+                return NodeSurvey.this::allActivity;
+            }
+        };
+    }
+
+    ActivityReport ownActivity(ActivityRequest request) {
+        return sessions.answer(request).with("node", row -> AttributeValue.of(client.node()));
+    }
+
+    private ActivityReport allActivity(ActivityRequest request) {
+        List<Pending<ActivityReport>> others = state.get().nodes().stream()
+                .filter(node ->
+                        node.state() != ClusterNode.State.LEFT && !node.id().equals(client.node()))
+                .map(
+                        node -> client.activity(
+                                        HostAndPort.parse(node.registration().messages()), request)
+                                .recover(
+                                        silent -> new ActivityReport(
+                                                List.of(),
+                                                List.of(
+                                                        "the node " + node.id()
+                                                                + " has not answered for its sessions; it is unreachable, or of a release before 0.5.0"))))
+                .toList();
+        return others.stream().map(Pending::get).reduce(ownActivity(request), ActivityReport::plus);
     }
 
     List<NodeReport> reports() {

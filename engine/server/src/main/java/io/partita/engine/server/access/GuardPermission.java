@@ -70,6 +70,11 @@ record GuardPermission(
 
     @Override
     public void check(Access access) {
+        if (isTemporaryOfOther(access)) {
+            throw new ServiceException(
+                    ErrorType.ACCESS_DENIED,
+                    "A temporary table is private to its user, in resource: " + access.resource());
+        }
         String guards = guardsOf(access.resource());
         if (guards == null || own.denies(access)) {
             systemItems.check(access, own);
@@ -85,6 +90,12 @@ record GuardPermission(
                 throw denied(access.action(), access.resource());
             }
         }
+    }
+
+    /** Any user may learn that a temporary table is gone, because she may have to finish a commit that included it. */
+    private boolean isTemporaryOfOther(Access access) {
+        String table = own.hidesTemporary(access.resource()) ? resources.tableOf(access.resource()) : null;
+        return table != null && (!DESCRIPTIONS.contains(access.action()) || GatedTables.find(store, table) != null);
     }
 
     /** Where guards stand for an index, a user who may get and query all rows may read them too. */
@@ -216,7 +227,9 @@ record GuardPermission(
 
     @Override
     public Grant grant(Access access) {
-        return guardsOf(access.resource()) == null ? own.grant(access) : Permission.super.grant(access);
+        return guardsOf(access.resource()) == null && !own.hidesTemporary(access.resource())
+                ? own.grant(access)
+                : Permission.super.grant(access);
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Resources;
@@ -29,7 +30,9 @@ record JobOperations(ItemStore store, Resources resources) {
     Answer backUpDatabase(Call call) throws IOException {
         String name = text(call.read(OF_DATABASE), "name");
         call.permission().require("CreateBackup", resources.all());
-        store.listTables().forEach(table -> call.permission().require("CreateBackup", resources.table(table)));
+        store.listTables().stream()
+                .filter(table -> TemporarySchema.in(table) == null)
+                .forEach(table -> call.permission().require("CreateBackup", resources.table(table)));
         String label = store.backups().create(null, name).stream()
                 .map(backup -> backup.id().label())
                 .findFirst()

@@ -1,5 +1,6 @@
 package io.partita.engine.server.call;
 
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
@@ -91,6 +92,13 @@ public interface Permission {
     /** The policies of the user who calls, or null on a server without users. */
     default @Nullable Permissions ofUser() {
         return null;
+    }
+
+    /** Whether a table or resource is a temporary one of another user. */
+    default boolean hidesTemporary(String name) {
+        Permissions user = ofUser();
+        TemporarySchema schema = user == null ? null : TemporarySchema.in(name);
+        return schema != null && !schema.isOf(user.principal().userName());
     }
 
     /** For which items the caller may make an access that names none. */

@@ -71,6 +71,8 @@ public enum Action {
     DESCRIBE_TIME_TO_LIVE("DescribeTimeToLive"),
     DISABLE_KINESIS_STREAMING_DESTINATION("DisableKinesisStreamingDestination"),
     ENABLE_KINESIS_STREAMING_DESTINATION("EnableKinesisStreamingDestination"),
+    /** Partita's own: cancels and ends the sessions of other users. */
+    END_SESSIONS("EndSessions"),
     EXPORT_TABLE_TO_POINT_IN_TIME("ExportTableToPointInTime"),
     GET_ABAC_STATUS("GetAbacStatus"),
     GET_ITEM(
@@ -93,6 +95,8 @@ public enum Action {
     LIST_STREAMS("ListStreams"),
     LIST_TABLES("ListTables"),
     LIST_TAGS_OF_RESOURCE("ListTagsOfResource"),
+    /** Partita's own: shows the statements of other users. Its name keeps it out of the wildcards that readers have. */
+    MONITOR_SESSIONS("MonitorSessions"),
     PARTIQL_DELETE(
             "PartiQLDelete",
             ConditionKey.ATTRIBUTES,

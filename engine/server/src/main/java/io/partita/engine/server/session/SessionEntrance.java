@@ -1,10 +1,12 @@
 package io.partita.engine.server.session;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.Handshake;
 import io.partita.engine.api.session.InProcessEndpoint;
 import io.partita.engine.api.session.SessionHost;
+import io.partita.engine.api.session.SessionRules;
 import io.partita.engine.api.session.SessionService;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
@@ -43,21 +45,19 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
     /** The tables of the server, before any policy. */
     public record Tables(ItemStore store, TableStates states, Resources resources) {}
 
-    private SessionEntrance(
-            SessionService service, InProcessEndpoint.StoreProvider stores, Endpoints endpoints, Tables tables) {
+    /** @param service as {@link #startService} gives it */
+    public SessionEntrance(SessionService service, Endpoints endpoints, Tables tables) {
         this.service = service;
-        this.stores = stores;
+        this.stores = Objects.requireNonNull(find(InProcessEndpoint.StoreProvider.class));
         this.endpoints = endpoints;
         this.tables = tables;
     }
 
     /** Null if no session is allowed, or if the class path lacks their modules. */
-    public static @Nullable SessionEntrance start(Endpoints endpoints, Tables tables, int maxSessions) {
+    public static @Nullable SessionService startService(SessionRules rules) {
         SessionService.Provider services = find(SessionService.Provider.class);
         InProcessEndpoint.StoreProvider stores = find(InProcessEndpoint.StoreProvider.class);
-        return maxSessions == 0 || services == null || stores == null
-                ? null
-                : new SessionEntrance(services.start(maxSessions), stores, endpoints, tables);
+        return rules.most() == 0 || services == null || stores == null ? null : services.start(rules);
     }
 
     private static <T> @Nullable T find(Class<T> type) {
@@ -104,6 +104,11 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
     }
 
     @Override
+    public boolean hasDatabase(String tablePrefix, String name) {
+        return Databases.of(tables.store(), tablePrefix).exists(name);
+    }
+
+    @Override
     public @Nullable KeyHolder find(String keyId, InetSocketAddress peer) {
         Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
         return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password());
@@ -132,6 +137,11 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
         @Override
         public @Nullable String name() {
             return admission.identity() instanceof AccessKey key ? key.userName() : null;
+        }
+
+        @Override
+        public InetSocketAddress peer() {
+            return origin.peer();
         }
 
         @Override

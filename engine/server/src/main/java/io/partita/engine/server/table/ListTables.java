@@ -1,5 +1,6 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -41,8 +42,11 @@ final class ListTables implements Operation {
         Parameters request = call.read(REQUEST);
         call.permission().require(name(), resources.all());
         String start = request.get(START, "");
-        List<String> rest =
-                states.list().stream().filter(name -> name.compareTo(start) > 0).toList();
+        List<String> rest = states.list().stream()
+                .filter(name -> name.compareTo(start) > 0)
+                .filter(name ->
+                        call.isOfDriver() ? !call.permission().hidesTemporary(name) : TemporarySchema.in(name) == null)
+                .toList();
         int count = (int) Math.min(rest.size(), request.get(LIMIT, MAX_NAMES));
         return json -> {
             json.writeStartObject();

@@ -91,6 +91,8 @@ final class PlanOutline {
             return Outline.of("Copy");
         } else if (plan instanceof Plan.AdvisoryLocking advisory) {
             return Outline.of("AdvisoryLocks", of(advisory.query()));
+        } else if (plan instanceof Plan.OfDatabase database) {
+            return Outline.of("Database " + database.name());
         } else if (plan instanceof Plan.LockingTables) {
             return Outline.of("LockTables");
         } else if (plan instanceof Plan.ChangingSettings

@@ -6,6 +6,7 @@ import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDefinition;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,8 +83,16 @@ record DraftCompletion(ChangeContext context) {
         rename(journal, tables);
         Map<String, SqlTable> byName =
                 tables.values().stream().collect(Collectors.toMap(SqlTable::name, table -> table));
+        // The temporary tables of a client that has died may be gone already.
+        Predicate<String> isKept = table -> {
+            TemporarySchema schema = TemporarySchema.in(table);
+            return schema == null
+                    || byName.containsKey(table)
+                    || (GuardOwners.isGuardTable(table)
+                            && byName.keySet().stream().anyMatch(name -> name.startsWith(schema.prefix())));
+        };
         verdict.tables().stream()
-                .filter(DraftVerdict.Fate::isOfGuards)
+                .filter(fate -> fate.isOfGuards() && isKept.test(fate.name()))
                 .forEach(guards -> prepareGuards(journal, guards));
         RowLog log = new RowLog(context.store(), journal.table().name());
         AtomicLong done = new AtomicLong();
@@ -91,6 +101,7 @@ record DraftCompletion(ChangeContext context) {
                 context.send(
                         journal,
                         rows.stream()
+                                .filter(row -> isKept.test(row.table()))
                                 .map(row -> write(row, byName.get(row.table())))
                                 .toList());
                 context.execution()

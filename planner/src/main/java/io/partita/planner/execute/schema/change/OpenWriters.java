@@ -11,6 +11,7 @@ import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.LockHolders;
 import io.partita.planner.model.session.Meaning;
 import java.time.Duration;
 import java.util.Collection;
@@ -73,7 +74,9 @@ final class OpenWriters {
                         .collect(Collectors.joining(" or "));
         if (context.execution().options().has(Meaning.PATIENT_DEFINITIONS)) {
             throw new QueryException(
-                    QueryErrorCode.LOCK_NOT_AVAILABLE, cause + "; try again when it has ended, or raise lockTimeout");
+                    QueryErrorCode.LOCK_NOT_AVAILABLE,
+                    cause + LockHolders.text(context.execution().session(), context.store(), tables)
+                            + "; try again when it has ended, or raise lockTimeout");
         }
         context.execution()
                 .warn(Execution.Warning.ofEdition(

@@ -3,6 +3,8 @@ package io.partita.planner.execute.schema.change;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.TableDescription;
@@ -52,6 +54,14 @@ record Settling(ChangeContext context) {
     }
 
     private @Nullable SqlTable await(String name, TableIntent intent, Duration patience) {
+        try {
+            return poll(name, intent, patience);
+        } finally {
+            context.execution().session().endWait();
+        }
+    }
+
+    private @Nullable SqlTable poll(String name, TableIntent intent, Duration patience) {
         Contention contention = new Contention(context.reads().workers().pause(), context.execution(), patience);
         while (true) {
             SqlTable table = context.describe(name);
@@ -85,11 +95,15 @@ record Settling(ChangeContext context) {
                 continue;
             }
             CallLimit.current().check();
+            // A transaction that holds the table also has its lock against writers.
+            Lock ofWriter = new Lock(name, null, LockMode.ROW_EXCLUSIVE);
+            contention.session().beginWait(ofWriter, lock -> "the table \"" + name + '"');
             if (!contention.pause()) {
                 throw new QueryException(
                         QueryErrorCode.LOCK_NOT_AVAILABLE,
-                        "another client is changing table \"" + name
-                                + "\"; try again when its ALTER TABLE has ended, or raise lockTimeout");
+                        "another client is changing table \"" + name + "\""
+                                + contention.holders(context.store(), ofWriter)
+                                + "; try again when its ALTER TABLE has ended, or raise lockTimeout");
             }
         }
     }

@@ -3,6 +3,8 @@ package io.partita.planner.execute.schema.draft;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.document.StoredMap;
@@ -413,5 +415,10 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     @Override
     public void close() {
         tables.scratch.close();
+    }
+
+    @Override
+    public ActivityReport activity(ActivityRequest request) {
+        return base.activity(request);
     }
 }

@@ -8,15 +8,17 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.AdvisoryLocks;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionObserver;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * The advisory locks of one connection. No commit checks them, so they are items, which outlast a change of leader and a restart of the
  * server. Safe to share between threads.
  */
-public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCloseable {
+public final class ConnectionLocks implements AdvisoryLocks.OfConnection, SessionObserver.LockHolder, AutoCloseable {
     private final LockOwner items;
     private final Workers.Pause pause;
 
@@ -42,7 +44,18 @@ public final class ConnectionLocks implements AdvisoryLocks.OfConnection, AutoCl
                         "a connection can hold " + LockOwner.MOST_UNCHECKED + " advisory locks; unlock some");
             }
         }
+        execution.session().add(this);
         return items.acquireUnchecked(List.of(lock), new Contention(pause, execution, patience), this::note);
+    }
+
+    @Override
+    public Stream<Lock> held() {
+        return held.stream().distinct();
+    }
+
+    @Override
+    public String describe(Lock lock) {
+        return LockOwner.describe(lock);
     }
 
     /**

@@ -2,8 +2,10 @@ package io.partita.planner.execute.write.lock;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.Contention;
@@ -87,7 +89,7 @@ public final class LockOwner {
      */
     public boolean acquire(String tableName, PrimaryKey key, boolean exclusively, Contention waiting) {
         String id = LockItem.id(tableName, key);
-        if (!acquire(id, exclusively, waiting)) {
+        if (!acquire(new Lock(tableName, key, exclusively ? LockMode.FOR_UPDATE : LockMode.FOR_SHARE), id, waiting)) {
             return false;
         }
         synchronized (this) {
@@ -112,7 +114,7 @@ public final class LockOwner {
                         tried.removeAll(ids);
                         releaseUnused(tried);
                         tried = new ArrayList<>(ids);
-                        if (!acquire(id, exclusively, waiting)) {
+                        if (!acquire(lock, id, waiting)) {
                             return false;
                         }
                     }
@@ -156,10 +158,14 @@ public final class LockOwner {
         table.watch(renewal);
     }
 
-    private boolean acquire(String id, boolean exclusively, Contention waiting) {
+    private boolean acquire(Lock wanted, String id, Contention waiting) {
+        boolean exclusively = !wanted.mode().isWeak();
         // Most locks are free, so the first attempt does not read.
         if (!holds(id) && tryTake(LockItem.free(id), exclusively)) {
             return true;
+        }
+        if (waiting.hasTime()) {
+            waiting.session().beginWait(wanted, LockOwner::describe);
         }
         try {
             Duration nextCheck = waiting.waited().plus(DEADLOCK_CHECK);
@@ -176,8 +182,18 @@ public final class LockOwner {
             }
             return true;
         } finally {
+            waiting.session().endWait();
             announce(null);
         }
+    }
+
+    /** Names a lock without a look at the definition of its table. */
+    static String describe(Lock lock) {
+        return lock.table().equals(LockItem.TABLE)
+                        && lock.key() != null
+                        && lock.key().partition() instanceof AttributeValue.StringValue number
+                ? "the advisory lock " + number.value()
+                : "a row of \"" + lock.table() + '"';
     }
 
     /** At an endpoint, a table that another client is creating is not found yet. */

@@ -32,6 +32,7 @@ final class QueuedLocks {
 
     private final RowLocks table;
     private final String owner;
+    private final Function<Lock, String> names;
     private final Runnable renewal = this::renew;
     private final Set<Integer> homes = ConcurrentHashMap.newKeySet();
 
@@ -42,7 +43,8 @@ final class QueuedLocks {
     private volatile boolean hasLostAnswer;
     private volatile boolean isClosed;
 
-    QueuedLocks(RowLocks table, String owner) {
+    QueuedLocks(RowLocks table, String owner, Function<Lock, String> names) {
+        this.names = names;
         this.table = table;
         this.owner = owner;
     }
@@ -94,6 +96,7 @@ final class QueuedLocks {
 
     private Obstacle await(Lock lock, Contention waiting, Consumer<Lock> onLongWait) {
         Obstacle obstacle = Obstacle.TAKEN;
+        waiting.session().beginWait(lock, names);
         try {
             Duration checked = waiting.waited();
             while (waiting.hasTime()) {
@@ -113,6 +116,7 @@ final class QueuedLocks {
             }
             return Obstacle.TAKEN;
         } finally {
+            waiting.session().endWait();
             if (!isGranted(obstacle)) {
                 release(List.of(lock));
             }

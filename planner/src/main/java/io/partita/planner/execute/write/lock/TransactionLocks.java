@@ -1,5 +1,6 @@
 package io.partita.planner.execute.write.lock;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
@@ -12,6 +13,7 @@ import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionObserver;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +41,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread at a time takes locks; any thread may release or end them.
  */
-public final class TransactionLocks implements AutoCloseable {
+public final class TransactionLocks implements AutoCloseable, SessionObserver.LockHolder {
+    private final ItemStore store;
     private final QueuedLocks queues;
     private final LockOwner items;
     private final Workers.Pause pause;
@@ -55,6 +59,7 @@ public final class TransactionLocks implements AutoCloseable {
     /** The kept locks, by their rows in the mode FOR_UPDATE. */
     private final Map<Lock, Set<Lock>> kept = new ConcurrentHashMap<>();
 
+    private volatile SessionObserver session = SessionObserver.NONE;
     private volatile boolean hasQueues = true;
     private volatile boolean hasKeptLocks = true;
 
@@ -68,7 +73,8 @@ public final class TransactionLocks implements AutoCloseable {
         this.items = new LockOwner(table, id, this::giveWay);
         // Others can read the id in an item. Both ids sort alike, so both searches for a deadlock choose the same
         // victim.
-        this.queues = new QueuedLocks(table, id + tokens.get());
+        this.queues = new QueuedLocks(table, id + tokens.get(), this::describe);
+        this.store = table.store();
         this.pause = pause;
         this.names = names;
     }
@@ -105,10 +111,12 @@ public final class TransactionLocks implements AutoCloseable {
             if (obstacle == Obstacle.FULL) {
                 goOnUnlocked(execution, "there are too many locks");
             } else if (obstacle != Obstacle.NONE) {
-                throw unavailable(wanted.stream()
-                        .filter(lock -> !undoable.contains(lock) && (hasQueues || lock.key() != null))
-                        .findFirst()
-                        .orElseThrow());
+                throw unavailable(
+                        wanted.stream()
+                                .filter(lock -> !undoable.contains(lock) && (hasQueues || lock.key() != null))
+                                .findFirst()
+                                .orElseThrow(),
+                        waiting);
             }
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.ACCESS_DENIED) {
@@ -149,6 +157,10 @@ public final class TransactionLocks implements AutoCloseable {
     private @Nullable Obstacle enqueue(
             Collection<Lock> wanted, Contention waiting, Consumer<Lock> onTaken, Consumer<Lock> onLongWait) {
         requireOpen();
+        if (session == SessionObserver.NONE) {
+            session = waiting.session();
+            session.add(this);
+        }
         if (!hasQueues) {
             return null;
         }
@@ -182,10 +194,31 @@ public final class TransactionLocks implements AutoCloseable {
         }
     }
 
-    private QueryException unavailable(Lock lock) {
+    @Override
+    public Stream<Lock> held() {
+        return isClosed.get()
+                ? Stream.empty()
+                : Stream.concat(
+                        undoable.stream(),
+                        recorded.stream()
+                                .filter(lock -> !undoable.contains(lock)
+                                        && (lock.key() != null || !lock.table().equals(LockItem.TABLE))));
+    }
+
+    @Override
+    public String describe(Lock lock) {
+        try {
+            return isAdvisory(lock) ? LockOwner.describe(lock) : names.apply(lock);
+        } catch (QueryException tableIsGone) {
+            return LockOwner.describe(lock);
+        }
+    }
+
+    private QueryException unavailable(Lock lock, Contention waiting) {
         return new QueryException(
                 QueryErrorCode.LOCK_NOT_AVAILABLE,
-                "another transaction has locked " + names.apply(lock) + "; try again, or raise lockTimeout");
+                "another transaction has locked " + names.apply(lock) + waiting.holders(store, lock)
+                        + "; try again, or raise lockTimeout");
     }
 
     /**
@@ -262,6 +295,9 @@ public final class TransactionLocks implements AutoCloseable {
         try {
             isHeld = enqueueRecorded(row, key, waiting)
                     && items.acquire(row.table(), key, !row.mode().isWeak(), waiting);
+            if (isHeld) {
+                recorded.add(row);
+            }
             return isHeld;
         } catch (StoreException failure) {
             isHeld = failure.code() == ErrorCode.ACCESS_DENIED;
@@ -338,7 +374,7 @@ public final class TransactionLocks implements AutoCloseable {
             throw new QueryException(
                     QueryErrorCode.LOCK_NOT_AVAILABLE, "the engine has no room for more locks; try again later");
         } else if (obstacle != Obstacle.NONE) {
-            throw unavailable(lock);
+            throw unavailable(lock, waiting);
         }
         ofTables.add(lock);
     }
@@ -442,6 +478,7 @@ public final class TransactionLocks implements AutoCloseable {
     @Override
     public void close() {
         if (isClosed.compareAndSet(false, true)) {
+            session.remove(this);
             try {
                 items.close();
             } finally {

@@ -214,7 +214,8 @@ public final class LockedRows {
         return new QueryException(
                 QueryErrorCode.LOCK_NOT_AVAILABLE,
                 "another transaction has locked the row "
-                        + id.text(table.description().definition().key()) + "; " + cure);
+                        + id.text(table.description().definition().key()) + waiting.holders(store, id.lock(plan.mode()))
+                        + "; " + cure);
     }
 
     private List<LockedRow> read(Demand demand) {

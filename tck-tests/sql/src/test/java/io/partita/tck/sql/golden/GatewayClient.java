@@ -1,5 +1,6 @@
 package io.partita.tck.sql.golden;
 
+import io.partita.engine.api.session.SessionRules;
 import io.partita.pgwire.ListenerLimits;
 import io.partita.pgwire.PostgresqlListener;
 import io.partita.pgwire.setting.CostRules;
@@ -22,7 +23,7 @@ public final class GatewayClient implements AutoCloseable {
     private final Connection connection;
 
     public GatewayClient(String url) throws IOException, SQLException {
-        entrance = new GatewayEntrance(url, Map.of(), false, 8);
+        entrance = new GatewayEntrance(url, Map.of(), false, SessionRules.of(8));
         listener = PostgresqlListener.open(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 new PostgresqlListener.Options(

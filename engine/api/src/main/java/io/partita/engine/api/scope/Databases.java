@@ -1,0 +1,102 @@
+package io.partita.engine.api.scope;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The databases of a store. The default one has the tables as they are named. Any other is the prefix {@code partita_db.NAME.}, and exists as long as an empty table
+ * marks it. A name has no dot, so no two prefixes overlap. Policies and backups need to know nothing of databases.
+ *
+ * @param root the tables of the default database, and with them those of all others
+ * @param current the database of the caller
+ */
+public record Databases(ItemStore root, String current) {
+    public static final String DEFAULT = "partita";
+
+    /** The names of the default database. Tools connect to the second one when they want to create another. */
+    public static final Set<String> DEFAULT_NAMES = Set.of(DEFAULT, "postgres");
+
+    public static final String NAME_RULE = "the name of a database has 1 to 63 letters, digits, and the signs _ and -";
+
+    private static final String START = "partita_db.";
+    private static final String MARK = "partita_database";
+    private static final Pattern PREFIX = Pattern.compile("(.*?)" + Pattern.quote(START) + "([\\w-]{1,63})\\.");
+
+    /** The databases as a connection with a table prefix sees them. */
+    public static Databases of(ItemStore store, String prefix) {
+        Matcher parts = PREFIX.matcher(prefix);
+        return new Databases(PrefixedStore.of(store, parts.matches() ? parts.group(1) : prefix), nameIn(prefix));
+    }
+
+    public static String nameIn(String prefix) {
+        Matcher parts = PREFIX.matcher(prefix);
+        return parts.matches() ? parts.group(2) : DEFAULT;
+    }
+
+    public static String prefixOf(String name) {
+        return DEFAULT_NAMES.contains(name) ? "" : START + name + ".";
+    }
+
+    /** A name must not make its tables look like the companions of others. */
+    public static boolean isName(String name) {
+        return name.matches("[\\w-]{1,63}")
+                && !SystemTable.isPassing(prefixOf(name))
+                && !name.contains(SystemTable.NEXT)
+                && !name.contains(SystemTable.FORMER);
+    }
+
+    /** Whether a database leaves a table out of its listings: its own mark, and the tables of other databases. */
+    public static boolean hides(String table) {
+        return table.startsWith(START) || table.equals(MARK);
+    }
+
+    /** The names of all databases, or only the certain ones if the caller may not list tables. */
+    public List<String> names() {
+        Set<String> names = new TreeSet<>(List.of(DEFAULT, current));
+        try {
+            root.listTables().stream()
+                    .filter(table -> table.startsWith(START) && table.endsWith(MARK))
+                    .map(table -> nameIn(table.substring(0, table.length() - MARK.length())))
+                    .forEach(names::add);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+        }
+        return List.copyOf(names);
+    }
+
+    /** A caller who may neither describe the mark nor list tables finds only her own database and the default one. */
+    public boolean exists(String name) {
+        try {
+            return DEFAULT_NAMES.contains(name) || (isName(name) && root.describeKeys(prefixOf(name) + MARK) != null);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND && failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return failure.code() == ErrorCode.ACCESS_DENIED && names().contains(name);
+        }
+    }
+
+    /** Returns false if the database exists already. */
+    public boolean create(String name) {
+        return !DEFAULT_NAMES.contains(name) && MarkedTables.mark(root, prefixOf(name) + MARK);
+    }
+
+    /** Drops a database other than the default one. Its mark goes last, so a drop that was interrupted can be repeated. Temporary tables end with their connections. */
+    public void drop(String name) {
+        String prefix = START + name + ".";
+        MarkedTables.drop(
+                root,
+                table -> table.startsWith(prefix) && !table.equals(prefix + MARK) && TemporarySchema.in(table) == null);
+        MarkedTables.drop(root, (prefix + MARK)::equals);
+    }
+}

@@ -1,0 +1,94 @@
+package io.partita.pgwire;
+
+import io.partita.pgwire.signin.Entrance;
+import io.partita.tck.fixtures.PostgreSqlServer;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+
+/** The contracts of namespaces and of activity, on each way to a database. */
+class SessionObjectsTest {
+
+    abstract static class Served extends ActivityContract {
+        final ServedPorts ports = new ServedPorts();
+        private PostgresqlListener listener;
+
+        Entrance entrance() throws SQLException {
+            return ports.own(Map.of("edition", "2"));
+        }
+
+        @BeforeAll
+        void start() throws IOException, SQLException {
+            listener = ports.listen(entrance());
+        }
+
+        @AfterAll
+        void stop() throws IOException {
+            ports.close();
+        }
+
+        @Override
+        Connection connect(String database) throws SQLException {
+            return ServedPorts.connect(listener, "PGDBNAME=" + database);
+        }
+    }
+
+    @Nested
+    class AtPort extends Served {}
+
+    @Nested
+    @Tag("extended")
+    class AtGateway extends Served {
+        @Override
+        Entrance entrance() throws SQLException {
+            return ports.gateway(Map.of("edition", "2", "execution", "driver"), false);
+        }
+    }
+
+    @Nested
+    @Tag("ci")
+    class InSession extends Served {
+        @Override
+        Connection connect(String database) throws SQLException {
+            return DriverManager.getConnection(
+                    ports.url() + "&dialect=postgresql&edition=2&tablePrefix=app_&database=" + database);
+        }
+    }
+
+    @Nested
+    @Tag("ci")
+    class Embedded extends NamespaceContract {
+        @Override
+        Connection connect(String database) throws SQLException {
+            return DriverManager.getConnection(
+                    "jdbc:partita:mem:namespaces?dialect=postgresql&edition=2&database=" + database);
+        }
+    }
+
+    @Nested
+    @Tag("postgresql")
+    class AtPostgresql extends ActivityContract {
+        private PostgreSqlServer server;
+
+        @BeforeAll
+        void start() throws IOException {
+            server = PostgreSqlServer.start();
+        }
+
+        @AfterAll
+        void stop() throws IOException {
+            server.close();
+        }
+
+        @Override
+        Connection connect(String database) throws SQLException {
+            return server.connect("PGDBNAME=" + database);
+        }
+    }
+}

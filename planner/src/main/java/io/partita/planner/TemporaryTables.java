@@ -1,0 +1,176 @@
+package io.partita.planner;
+
+import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.scope.MarkedTables;
+import io.partita.engine.api.scope.TemporarySweep;
+import io.partita.engine.api.system.TemporarySchema;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.planner.model.catalog.OnCommit;
+import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.catalog.StoredNames;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The temporary tables of one connection. They are ordinary tables in a {@link TemporarySchema}, so transactions, constraints and indexes need nothing of their own for them.
+ * The connection keeps a lock on the schema, and a {@link TemporarySweep} drops it if that lock stays free. Safe to share between threads.
+ */
+public final class TemporaryTables {
+    private final QueryEngine engine;
+    private final ItemStore store;
+    private final Runnable renewal = this::renew;
+    private volatile @Nullable TemporarySchema schema;
+    private volatile String owner = "";
+
+    /** Whether a table may have an {@link OnCommit} that does something. */
+    private volatile boolean hasActions;
+
+    private volatile boolean areActionsDue;
+
+    public TemporaryTables(QueryEngine engine) {
+        this.engine = engine;
+        this.store = engine.transactions().store();
+    }
+
+    /** The prefix of the tables; empty if there is no schema. */
+    public String prefix() {
+        TemporarySchema open = schema;
+        return open == null ? "" : open.prefix();
+    }
+
+    /** The temporary table that a plan creates, if any. */
+    public static Optional<TableDefinition> createdBy(Plan plan) {
+        if (plan instanceof Plan.InOrder several) {
+            return several.plans().stream()
+                    .flatMap(each -> createdBy(each).stream())
+                    .findFirst();
+        }
+        return plan instanceof Plan.CreatingTable creating
+                        && StoredNames.isTemporary(creating.definition().name())
+                ? Optional.of(creating.definition())
+                : Optional.empty();
+    }
+
+    /** Creates the schema, unless the connection has one. */
+    public synchronized void open(SessionOptions options) {
+        if (schema != null) {
+            return;
+        }
+        try {
+            if (options.transactions().hasAmazonLimits() || !isSwept()) {
+                throw new QueryException(
+                        QueryErrorCode.NOT_SUPPORTED,
+                        "temporary tables need Partita's engine of release 0.5.0 without limits=amazon, because elsewhere a killed client would leave them behind; use WITH or a temporary view");
+            }
+            TemporarySchema created = TemporarySchema.of(
+                    store.rights(null).user(), engine.catalog().randomUuid().getLeastSignificantBits());
+            MarkedTables.mark(store, created.mark());
+            owner = engine.catalog().randomUuid().toString();
+            schema = created;
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+        renew();
+        engine.transactions().locks().watch(renewal);
+    }
+
+    /** The servers that sweep are those that have a registry of sessions. */
+    private boolean isSwept() {
+        try {
+            return store.capabilities().hasGate()
+                    && (!store.capabilities().mayLoseAnswers()
+                            || store.activity(ActivityRequest.of(ActivityRequest.Step.HOLDERS)) != null);
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    private void renew() {
+        TemporarySchema open = schema;
+        try {
+            if (open != null) {
+                store.lock(new LockRequest(
+                        LockRequest.Step.TRY,
+                        owner,
+                        List.of(new Lock(open.mark(), null, LockMode.ACCESS_SHARE)),
+                        List.of()));
+            }
+        } catch (StoreException unanswered) {
+            // The sweep waits for many renewals.
+        }
+    }
+
+    /** Notes a statement that is about to run. */
+    public void note(Plan plan) {
+        TableDefinition created = plan.defines() ? createdBy(plan).orElse(null) : null;
+        if (created != null && schema == null) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_STATE,
+                    "the statement was prepared while the connection was read-only; prepare it again");
+        } else if (created != null && OnCommit.of(created) != OnCommit.PRESERVE_ROWS) {
+            hasActions = true;
+        }
+    }
+
+    public void endTransaction() {
+        if (hasActions) {
+            areActionsDue = true;
+        }
+    }
+
+    /** Carries out ON COMMIT. It comes before the next statement, so that its failure cannot be taken for that of the commit. */
+    public void catchUp() {
+        if (!areActionsDue) {
+            return;
+        }
+        SessionOptions options = SessionOptions.DEFAULT.withTemporarySchema(prefix());
+        SqlCatalog catalog = engine.catalog().with(options);
+        Map<OnCommit, String> tables = catalog.tableNames().stream()
+                .filter(StoredNames::isTemporary)
+                .collect(Collectors.groupingBy(
+                        name -> OnCommit.of(catalog.table(name).definition()),
+                        Collectors.joining("\", \"", "\"", "\"")));
+        Stream.concat(
+                        Stream.ofNullable(tables.get(OnCommit.DROP)).map("DROP TABLE "::concat),
+                        Stream.ofNullable(tables.get(OnCommit.DELETE_ROWS)).map("TRUNCATE "::concat))
+                .forEach(statement ->
+                        engine.prepare(statement + " CASCADE", options).execute(List.of(), Execution.of(options)));
+        hasActions = tables.containsKey(OnCommit.DELETE_ROWS);
+        areActionsDue = false;
+    }
+
+    /** Drops all tables with their schema. */
+    public synchronized void discard() {
+        TemporarySchema ending = schema;
+        if (ending == null) {
+            return;
+        }
+        schema = null;
+        hasActions = false;
+        areActionsDue = false;
+        engine.transactions().locks().forget(renewal);
+        try {
+            TemporarySweep.drop(store, ending);
+        } catch (StoreException unfinished) {
+            // The lock expires, and the sweep of the server drops the rest.
+        }
+    }
+}

@@ -1,0 +1,93 @@
+package io.partita.planner.execute.schema;
+
+import io.partita.engine.api.activity.ActivityReport;
+import io.partita.engine.api.activity.ActivityRequest;
+import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.Databases;
+import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.Workers;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** Executes CREATE DATABASE and DROP DATABASE. */
+public record DatabaseExecutor(Databases databases, Workers.Pause pause, Execution execution) {
+    /** A client that has just disconnected gets this long to leave the registry. */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    public void execute(Plan.OfDatabase plan) {
+        try {
+            if (plan instanceof Plan.DroppingDatabase drop) {
+                drop(drop);
+            } else if (!databases.create(plan.name()) && !((Plan.CreatingDatabase) plan).ifNotExists()) {
+                throw new QueryException(
+                        QueryErrorCode.DUPLICATE_DATABASE, "database \"" + plan.name() + "\" already exists");
+            }
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
+        }
+    }
+
+    private void drop(Plan.DroppingDatabase plan) {
+        if (Databases.DEFAULT_NAMES.contains(plan.name())) {
+            throw new QueryException(
+                    QueryErrorCode.OBJECT_IN_USE, "the default database cannot be dropped; drop its tables");
+        } else if (plan.name().equals(databases.current())) {
+            throw new QueryException(
+                    QueryErrorCode.OBJECT_IN_USE,
+                    "a connection cannot drop its own database; connect to the database partita");
+        } else if (databases.exists(plan.name())) {
+            outwaitSessions(plan);
+            databases.drop(plan.name());
+        } else if (!plan.ifExists()) {
+            throw QueryException.unknownDatabase(plan.name());
+        }
+    }
+
+    private void outwaitSessions(Plan.DroppingDatabase plan) {
+        Contention waiting = new Contention(
+                pause,
+                execution,
+                plan.forces()
+                        ? PATIENCE
+                        : Collections.min(List.of(
+                                PATIENCE, execution.options().transactions().lockTimeout())));
+        for (List<Integer> open = sessions(plan.name()); !open.isEmpty(); open = sessions(plan.name())) {
+            if (plan.forces()) {
+                open.forEach(session -> ask(new ActivityRequest(ActivityRequest.Step.END, session, List.of(), null)));
+            }
+            if (!waiting.pause()) {
+                throw new QueryException(
+                        QueryErrorCode.OBJECT_IN_USE,
+                        "database \"" + plan.name() + "\" is being accessed by session " + open.get(0)
+                                + (plan.forces()
+                                        ? "; ending it needs dynamodb:EndSessions"
+                                        : "; close its connections, or add WITH (FORCE)"));
+            }
+        }
+    }
+
+    private List<Integer> sessions(String database) {
+        return ask(ActivityRequest.of(ActivityRequest.Step.SESSIONS)).stream()
+                .filter(row -> row.text("datname").equals(database))
+                .map(row -> row.integer(ActivityReport.SESSION))
+                .toList();
+    }
+
+    private List<StoredMap> ask(ActivityRequest request) {
+        try {
+            return execution.session().ask(databases.root(), request).rows();
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
+            }
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.partita.planner.model.catalog;
+
+import io.partita.engine.api.system.TemporarySchema;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.syntax.Identifier;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which names of a statement mean temporary tables.
+ *
+ * @param prefix that of the connection's {@link TemporarySchema}; empty if it has none
+ */
+record TemporaryNames(String prefix, Qualifiers qualifiers) {
+    static final TemporaryNames NONE = new TemporaryNames("", Qualifiers.NONE);
+
+    /** The schema of a connection without temporary tables. */
+    private static final TemporarySchema EMPTY = TemporarySchema.of("", 0);
+
+    boolean isPermanent(Identifier name) {
+        return qualifiers.permanent().contains(name.position().offset());
+    }
+
+    /** The stored name that a new table gets. */
+    String ofNew(Identifier name) {
+        if (!shows(name.text())) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE,
+                    "a connection cannot use the temporary tables of another one",
+                    name.position());
+        }
+        return qualifiers.temporary().contains(name.position().offset()) && !StoredNames.isTemporary(name.text())
+                ? within(name)
+                : StoredNames.of(name.text());
+    }
+
+    String within(Identifier name) {
+        return (prefix.isEmpty() ? EMPTY.prefix() : prefix)
+                + StoredNames.of(name.folded().text());
+    }
+
+    /** The stored name of the temporary table that a name means, which need not exist after {@code pg_temp}. Null if it means none. */
+    @Nullable
+    String find(Identifier name, Predicate<String> exists) {
+        String stored = ofNew(name);
+        if (StoredNames.isTemporary(stored)) {
+            return stored;
+        } else if (prefix.isEmpty() || isPermanent(name)) {
+            return null;
+        } else if (exists.test(within(name))) {
+            return within(name);
+        } else if (!exists.test(new TemporarySchema(prefix).mark())) {
+            throw new QueryException(
+                    QueryErrorCode.WRONG_STATE,
+                    "the server has dropped the temporary tables of this connection, which was silent for too long; connect again");
+        }
+        return null;
+    }
+
+    /** Whether the connection sees a table or sequence. */
+    boolean shows(String stored) {
+        TemporarySchema schema = TemporarySchema.in(stored);
+        return schema == null || (schema.prefix().equals(prefix) && !stored.equals(schema.mark()));
+    }
+}

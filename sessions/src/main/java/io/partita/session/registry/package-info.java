@@ -1,0 +1,5 @@
+/** What the sessions of a process do, which locks they have, and what their statements have cost. */
+@NullMarked
+package io.partita.session.registry;
+
+import org.jspecify.annotations.NullMarked;
