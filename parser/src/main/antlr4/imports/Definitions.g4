@@ -284,7 +284,11 @@ labelChange
 // ---- views and sequences ----
 
 createView
-    : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query
+    : (OR REPLACE)? TEMPORARY_WORD? VIEW ifNotExists? identifier columnNames? AS query checkOption?
+    ;
+
+checkOption
+    : WITH reach=identifier? CHECK word=identifier
     ;
 
 createSequence

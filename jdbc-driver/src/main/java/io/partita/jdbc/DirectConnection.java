@@ -107,7 +107,7 @@ public final class DirectConnection implements AutoCloseable {
     }
 
     public DescribedTypes types() {
-        return new DescribedTypes(engine().catalog(), connection.typeMapping());
+        return new DescribedTypes(() -> engine().catalog(), connection.typeMapping());
     }
 
     public Execution newExecution(SessionOptions options, Execution.Deadline deadline) {

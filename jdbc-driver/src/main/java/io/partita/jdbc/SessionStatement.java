@@ -236,7 +236,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             throws SQLException {
         return connection.within(timeoutSeconds(), () -> {
             try {
-                return question.apply(new DescribedTypes(connection.engine().catalog(), mapping));
+                return question.apply(new DescribedTypes(connection.engine()::catalog, mapping));
             } catch (RuntimeException failure) {
                 throw SqlErrors.of(failure);
             }

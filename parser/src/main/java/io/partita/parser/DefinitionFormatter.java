@@ -234,6 +234,7 @@ final class DefinitionFormatter {
         sql.addIf(create.ifNotExists(), "IF NOT EXISTS ");
         sql.name(create.view()).columns(create.columns()).add(" AS ");
         formatters.queries().query(create.query());
+        sql.addIf(create.checksWrites(), " WITH CHECK OPTION");
     }
 
     void createSequence(CreateSequence create) {

@@ -313,7 +313,7 @@ final class StatementDispatch {
     private void explain(Explain explain) {
         sql.add("EXPLAIN ")
                 .addIf(explain.analyze(), "ANALYZE ")
-                .addIf(explain.format() == ExplainFormat.JSON, "(FORMAT JSON) ");
+                .addIf(explain.format() != ExplainFormat.TEXT, "(FORMAT " + explain.format() + ") ");
         statement(explain.statement());
     }
 

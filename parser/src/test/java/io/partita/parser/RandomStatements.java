@@ -383,6 +383,7 @@ final class RandomStatements {
                         dice.name(),
                         dice.list(0, 2, dice::name),
                         queries.query(DEPTH),
+                        dice.chance(20),
                         NONE);
             case 5 ->
                 dice.chance(50)

@@ -19,15 +19,17 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Completes what a plan knows of its columns and parameters with declarations and samples. */
 public final class DescribedTypes {
-    private final SqlCatalog catalog;
+    private final Supplier<SqlCatalog> catalog;
     private final TypeMapping mapping;
 
-    public DescribedTypes(SqlCatalog catalog, TypeMapping mapping) {
+    /** @param catalog asked each time, since a transaction that defines tables has a catalog of its own */
+    public DescribedTypes(Supplier<SqlCatalog> catalog, TypeMapping mapping) {
         this.catalog = catalog;
         this.mapping = mapping;
     }
@@ -64,9 +66,9 @@ public final class DescribedTypes {
         return column.table() == null
                         || column.attribute() == null
                         || column.source() != null
-                        || !catalog.hasTable(column.table())
+                        || !catalog.get().hasTable(column.table())
                 ? 0
-                : catalog.table(column.table()).columns().stream()
+                : catalog.get().table(column.table()).columns().stream()
                                 .map(Column::name)
                                 .toList()
                                 .indexOf(column.attribute())
@@ -74,7 +76,7 @@ public final class DescribedTypes {
     }
 
     private List<ColumnDescription> allColumns(SqlTable table) {
-        return catalog.samples().describe(table).columns().stream()
+        return catalog.get().samples().describe(table).columns().stream()
                 .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())
                         .required(table.requiresInStar(column.name()))
                         .withForm(table.form(column.name())))
@@ -86,7 +88,9 @@ public final class DescribedTypes {
         return of(
                 column.attribute() == null ? column.type() : column.certainType(),
                 column.attribute(),
-                Stream.ofNullable(column.table()).filter(catalog::hasTable).map(catalog::table));
+                Stream.ofNullable(column.table())
+                        .filter(catalog.get()::hasTable)
+                        .map(catalog.get()::table));
     }
 
     /** The type of a parameter of the plan. */
@@ -110,7 +114,7 @@ public final class DescribedTypes {
             return known.filter(column -> column.type() == planned)
                     .map(column -> of(column, table.description().definition().columns()));
         }
-        return Optional.of(catalog.samples().typeOf(table, attribute))
+        return Optional.of(catalog.get().samples().typeOf(table, attribute))
                 .filter(type -> type != SqlType.ANY)
                 .map(type -> JdbcType.of(type, mapping));
     }

@@ -54,7 +54,7 @@ public final class TableListings {
      */
     public TableListings(SqlCatalog catalog, TypeMapping mapping, Consumer<String> warnings) {
         this.catalog = catalog;
-        this.columnTypes = new DescribedTypes(catalog, mapping);
+        this.columnTypes = new DescribedTypes(() -> catalog, mapping);
         this.warnings = warnings;
         this.product = ReportedProduct.of(mapping.dialect());
     }

@@ -1,5 +1,6 @@
 package io.partita.jdbc.statement;
 
+import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.ItemSize;
@@ -131,7 +132,12 @@ public final class BoundParameters {
         SqlType expected = descriptions.get(position).type();
         SqlType type = mayDecideDivision(descriptions.get(position), source)
                 ? SqlType.NUMBER
-                : expected == SqlType.ANY || expected == SqlType.STRING ? timeType(source) : null;
+                : expected == SqlType.ANY
+                                || expected == SqlType.STRING
+                                || (expected.stored() == AttributeType.N
+                                        && descriptions.get(position).attribute() == null)
+                        ? timeType(source)
+                        : null;
         if (type != times.get(position)) {
             Map<Integer, SqlType> changed = new HashMap<>(times);
             changed.compute(position, (key, before) -> type);

@@ -48,7 +48,7 @@ dataStatement
     ;
 
 explain
-    : EXPLAIN ANALYZE? (LPAREN FORMAT (TEXT | JSON) RPAREN)? dataStatement
+    : EXPLAIN ANALYZE? (LPAREN FORMAT (TEXT | JSON | IDENTIFIER) RPAREN)? dataStatement
     ;
 
 // ---- queries ----
@@ -103,6 +103,7 @@ row
 
 select
     : ( SELECT hinted=hints? (quantifier=(DISTINCT | ALL) | first=distinctOn)? (SELECT_VALUE value=expression | output=selectItems)
+      | SELECT_NOTHING
       | PIVOT_QUERY hinted=hints? value=expression AT name=expression
       )
         source=from? condition=where? groups=groupBy? groupCondition=having? named=windows? kept=qualify?

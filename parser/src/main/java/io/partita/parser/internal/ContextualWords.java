@@ -339,6 +339,7 @@ final class ContextualWords {
     static boolean beginsQuery(int type) {
         return type == PartitaLexer.SELECT
                 || type == PartitaLexer.PIVOT_QUERY
+                || type == PartitaLexer.SELECT_NOTHING
                 || type == PartitaLexer.WITH
                 || type == PartitaLexer.VALUES;
     }

@@ -83,6 +83,7 @@ final class DefinitionBuilder {
                 name(view.identifier()),
                 builders.names().optionalColumns(view.columnNames()),
                 builders.queries().query(view.query()),
+                checksWrites(view.checkOption()),
                 position);
     }
 
@@ -290,5 +291,14 @@ final class DefinitionBuilder {
                 Optional.ofNullable(context.STRING())
                         .map(text -> LiteralBuilder.unquote(source.text(text.getSymbol()))),
                 source.position(context));
+    }
+
+    private boolean checksWrites(PartitaParser.@Nullable CheckOptionContext option) {
+        if (option != null
+                && (!option.word.getText().equalsIgnoreCase("OPTION")
+                        || (option.reach != null && !option.reach.getText().equalsIgnoreCase("CASCADED")))) {
+            throw source.failure(option.start, "write WITH [CASCADED] CHECK OPTION; LOCAL is not supported");
+        }
+        return option != null;
     }
 }

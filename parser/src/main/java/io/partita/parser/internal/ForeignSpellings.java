@@ -195,7 +195,7 @@ final class ForeignSpellings {
             }
         } else if (beginsDimensions(bracket, isDefinition)) {
             int end = afterDimension(bracket);
-            while (isDefinition && afterDimension(end) > end) {
+            while ((isDefinition || tokens.type(end + 1) == PartitaLexer.RBRACKET) && afterDimension(end) > end) {
                 end = afterDimension(end);
             }
             tokens.setType(bracket, PartitaLexer.ARRAY_BRACKETS);

@@ -146,7 +146,9 @@ final class NameBuilder {
         }
         TypeName written = new TypeName(words.toString(), arguments, source.position(context));
         TypeName type = hasRegclass && written.name().equals("REGCLASS") ? written : ForeignTypes.reduce(written);
-        if (context.getParent() instanceof PartitaParser.ColumnTypeContext) {
+        // Clients look types up with a parameter of the type oid[], and must be told exactly that type.
+        if (context.getParent() instanceof PartitaParser.ColumnTypeContext
+                || (written.name().equals("OID") && context.ARRAY_BRACKETS() != null)) {
             type = ForeignTypes.aliased(type, written);
         }
         return context.ARRAY_BRACKETS() == null ? type : type.array();

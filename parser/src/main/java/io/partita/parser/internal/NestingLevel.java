@@ -77,6 +77,7 @@ final class NestingLevel {
                 separate();
             case PartitaLexer.SELECT,
                     PartitaLexer.PIVOT_QUERY,
+                    PartitaLexer.SELECT_NOTHING,
                     PartitaLexer.WHERE,
                     PartitaLexer.GROUP,
                     PartitaLexer.HAVING,

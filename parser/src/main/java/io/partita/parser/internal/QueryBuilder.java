@@ -326,6 +326,10 @@ final class QueryBuilder {
                     builders.expressions().expression(context.name),
                     builders.expressions().expression(context.value)));
         }
+        if (context.start.getType() == PartitaParser.SELECT_NOTHING) {
+            Position at = source.position(context.start);
+            return List.of(new Output(new Expression.BooleanLiteral(true, at), Optional.empty(), at));
+        }
         return context.output == null ? List.of() : items(context.output);
     }
 
@@ -404,7 +408,20 @@ final class QueryBuilder {
     List<SortItem> orderBy(PartitaParser.@Nullable OrderByContext context) {
         return context == null
                 ? List.of()
-                : context.sortItem().stream().map(this::sortItem).toList();
+                : context.sortItem().stream()
+                        .map(this::sortItem)
+                        .flatMap(QueryBuilder::fields)
+                        .toList();
+    }
+
+    /** A row sorts by its fields in turn. A number among them is a constant, and no position. */
+    private static Stream<SortItem> fields(SortItem item) {
+        return item.expression() instanceof RowValue row
+                ? row.elements().stream()
+                        .filter(field -> !(field instanceof Expression.NumberLiteral))
+                        .flatMap(field ->
+                                fields(new SortItem(field, item.direction(), Optional.empty(), field.position())))
+                : Stream.of(item);
     }
 
     private SortItem sortItem(PartitaParser.SortItemContext context) {

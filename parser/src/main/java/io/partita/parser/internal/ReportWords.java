@@ -17,6 +17,9 @@ final class ReportWords {
             "GENERATE_SUBSCRIPTS",
             "_PG_EXPANDARRAY",
             "PG_GET_KEYWORDS",
+            "PG_AVAILABLE_EXTENSION_VERSIONS",
+            "PG_OPTIONS_TO_TABLE",
+            "JSONB_PATH_QUERY",
             "PG_PARTITION_ANCESTORS",
             "REGEXP_MATCHES",
             "REGEXP_SPLIT_TO_TABLE",
@@ -89,7 +92,13 @@ final class ReportWords {
             case PartitaLexer.WHERE, PartitaLexer.HAVING -> clause = Clause.AFTER_FROM;
             // WITHIN GROUP belongs to a call, which may stand in the condition of a join.
             case PartitaLexer.GROUP -> clause = tokens.type(at + 1) == PartitaLexer.BY ? Clause.AFTER_FROM : clause;
-            case PartitaLexer.SELECT, PartitaLexer.VALUES, PartitaLexer.ORDER -> clause = Clause.OTHER;
+            case PartitaLexer.SELECT -> {
+                clause = Clause.OTHER;
+                if (tokens.type(at + 1) == PartitaLexer.FROM && tokens.type(at - 2) == PartitaLexer.EXISTS) {
+                    tokens.setType(at, PartitaLexer.SELECT_NOTHING);
+                }
+            }
+            case PartitaLexer.VALUES, PartitaLexer.ORDER -> clause = Clause.OTHER;
             case PartitaLexer.SET -> clause = isOfType(at) ? clause : Clause.OTHER;
             case PartitaLexer.AT -> {
                 join(at, PartitaLexer.AT_ZONE, PartitaLexer.TIME, PartitaLexer.ZONE);

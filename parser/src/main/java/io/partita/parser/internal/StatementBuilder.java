@@ -148,9 +148,14 @@ final class StatementBuilder {
     }
 
     private Explain explain(PartitaParser.ExplainContext context) {
+        if (context.IDENTIFIER() != null && !context.IDENTIFIER().getText().equalsIgnoreCase("XML")) {
+            throw source.failure(context.IDENTIFIER().getSymbol(), "the format of a plan is TEXT, JSON or XML");
+        }
         return new Explain(
                 context.ANALYZE() != null,
-                context.JSON() != null ? ExplainFormat.JSON : ExplainFormat.TEXT,
+                context.JSON() != null
+                        ? ExplainFormat.JSON
+                        : context.IDENTIFIER() != null ? ExplainFormat.XML : ExplainFormat.TEXT,
                 data(context.dataStatement()),
                 source.position(context));
     }

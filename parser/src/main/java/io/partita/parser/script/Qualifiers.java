@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -21,6 +22,15 @@ public record Qualifiers(String text, Set<Integer> permanent, Set<Integer> tempo
 
     /** Reads a statement in a database, which may have several names. */
     public static Qualifiers read(String statement, Set<String> databaseNames) {
+        return read(statement, databaseNames::contains);
+    }
+
+    /** The text for a check of its syntax alone, where any name may be that of the database. */
+    public static String inAnyDatabase(String statement) {
+        return read(statement, name -> true).text();
+    }
+
+    private static Qualifiers read(String statement, Predicate<String> isDatabase) {
         if (!SCHEMA.matcher(statement).find()) {
             return new Qualifiers(statement, Set.of(), Set.of());
         }
@@ -32,7 +42,8 @@ public record Qualifiers(String text, Set<Integer> permanent, Set<Integer> tempo
             String schema = tokens.get(at + 1).text().equals(".") ? name(tokens, at) : "";
             boolean followsDot = name(tokens, at - 1).equals(".");
             boolean followsDatabase = followsDot
-                    && databaseNames.contains(name(tokens, at - 2))
+                    && at > 1
+                    && isDatabase.test(name(tokens, at - 2))
                     && !name(tokens, at - 3).equals(".");
             if (SCHEMA.matcher(schema).matches() && (followsDatabase || !followsDot)) {
                 boolean isTemporary = schema.startsWith("pg_temp");

@@ -124,4 +124,13 @@ public final class Operands {
         conditional.otherwise().ifPresent(operands::add);
         return operands;
     }
+
+    public static boolean hasSubquery(Expression expression) {
+        return anyMatch(
+                expression,
+                each -> each instanceof Expression.ScalarSubquery
+                        || each instanceof Expression.Exists
+                        || each instanceof Expression.InQuery
+                        || each instanceof Expression.Quantified);
+    }
 }

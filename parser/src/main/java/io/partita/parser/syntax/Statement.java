@@ -603,6 +603,7 @@ public sealed interface Statement extends Node {
             Identifier view,
             List<Identifier> columns,
             Query query,
+            boolean checksWrites,
             Position position)
             implements Statement {
         public CreateView {
@@ -677,7 +678,8 @@ public sealed interface Statement extends Node {
 
     enum ExplainFormat {
         TEXT,
-        JSON
+        JSON,
+        XML
     }
 
     /**

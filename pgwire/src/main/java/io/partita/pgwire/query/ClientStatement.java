@@ -3,6 +3,7 @@ package io.partita.pgwire.query;
 import io.partita.jdbc.statement.StatementKind;
 import io.partita.parser.StatementParser;
 import io.partita.parser.SyntaxException;
+import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Statement;
 import io.partita.pgwire.frame.ErrorResponse;
 import io.partita.pgwire.frame.WireError;
@@ -74,7 +75,8 @@ final class ClientStatement {
     /** Fails for a syntax error. Other refusals wait until the statements before this one have run. */
     static void checkSyntax(String text) {
         try {
-            if (StatementParser.parsePostgresql(text) instanceof Statement.DeclareCursor declare) {
+            if (StatementParser.parsePostgresql(Qualifiers.inAnyDatabase(text))
+                    instanceof Statement.DeclareCursor declare) {
                 StatementParser.parsePostgresql(SessionCommands.placedQuery(declare));
             }
         } catch (SyntaxException malformed) {

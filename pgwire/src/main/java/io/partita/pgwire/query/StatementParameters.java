@@ -18,6 +18,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ParameterDescription;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -67,8 +68,10 @@ final class StatementParameters {
 
     /** The planner gives the type of the elements for both {@code IN ($1)} and {@code = ANY ($1)}. */
     private WireType expected(PreparedQuery query, int index, DescribedTypes described) {
-        WireType type =
-                WireType.named(described.of(query.lastPlan(), uses.get(index)).name());
+        WireType type = WireType.named(
+                isSuggested(index)
+                        ? uses.get(index).suggested()
+                        : described.of(query.lastPlan(), uses.get(index)).name());
         return uses.get(index).spreads() && quantified.contains(index + 1) ? type.array() : type;
     }
 
@@ -160,7 +163,7 @@ final class StatementParameters {
             }
             // The statement knows more of the elements of an undeclared array, and also takes JSON for a list.
             boolean staysText =
-                    !isBinary && !declared.get(index) && types.get(index).isArray();
+                    !isBinary && !declared.get(index) && (types.get(index).isArray() || isSuggested(index));
             AttributeValue value = values.read(bytes, staysText ? WireType.TEXT : types.get(index), isBinary);
             if (isRounded(index, value)) {
                 throw WireError.BAD_TEXT.of("a number with a fraction is no value of the type "
@@ -180,5 +183,14 @@ final class StatementParameters {
                 && uses.get(index).attribute() != null
                 && value instanceof AttributeValue.NumberValue number
                 && number.value().stripTrailingZeros().scale() > 0;
+    }
+
+    private boolean isSuggested(int index) {
+        ParameterDescription use = uses.get(index);
+        return use.suggested() != null
+                && use.attribute() == null
+                && (use.type() == SqlType.ANY
+                        || use.type() == SqlType.LIST
+                        || use.suggested().equals(PostgresqlType.UUID.typeName()));
     }
 }

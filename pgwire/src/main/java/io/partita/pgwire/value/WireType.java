@@ -47,10 +47,17 @@ public record WireType(PostgresqlType base, boolean isArray) {
                 ? new WireType(PostgresqlType.INT2VECTOR, false)
                 : named(reported.name());
         SqlType element = column.form().element();
-        if (element == null) {
+        if (column.form().equals(ValueForm.LETTER)) {
+            return new WireType(PostgresqlType.CHAR, false);
+        } else if (element == null) {
             return type.isArray || (column.origin() == ValueOrigin.JSON_MEMBER && column.type() == SqlType.ANY)
                     ? JSONB
                     : column.form().equals(ValueForm.REAL) ? new WireType(PostgresqlType.FLOAT4, false) : type;
+        }
+        if (column.form().ofElement().equals(ValueForm.NAME)) {
+            return new WireType(PostgresqlType.NAME, true);
+        } else if (column.form().ofElement().equals(ValueForm.OID)) {
+            return new WireType(PostgresqlType.OID, true);
         }
         return type.isArray && type.base != PostgresqlType.TEXT
                 ? type

@@ -18,6 +18,7 @@ import io.partita.planner.bind.query.LockingQueryBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.write.BulkBinder;
 import io.partita.planner.bind.write.CopyBinder;
+import io.partita.planner.bind.write.ReturnedQuery;
 import io.partita.planner.bind.write.StageBinder;
 import io.partita.planner.bind.write.WriteBinding;
 import io.partita.planner.model.catalog.AdvisoryFunction;
@@ -61,6 +62,10 @@ public final class StatementBinder {
         } else if (BulkBinder.isBulk(statement)) {
             return BulkBinder.bind(statement, this::explainable);
         }
+        return staged(ReturnedQuery.of(statement));
+    }
+
+    private BoundStatement staged(Statement statement) {
         stages.bind(statement);
         BoundStatement main = main(statement);
         List<Plan.Stage> first = binding.stages().all();

@@ -92,9 +92,14 @@ public final class ViewDefinitionBinder {
                     query);
         }
         OpenViews views = OpenViews.none().with(stored);
-        checkNames(
-                create,
-                bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views));
+        BoundView bound =
+                bound(create, source, binding.options().withDialect(dialect).withEdition(edition), views);
+        checkNames(create, bound);
+        if (create.checksWrites() && !(bound instanceof BoundView.OfItems)) {
+            throw BindingRefusals.unsupported(
+                    "WITH CHECK OPTION needs a view that can be written: one table, without groups or subqueries",
+                    query);
+        }
         for (String read : create.isTemporary() ? Set.<String>of() : views.opened()) {
             if (binding.catalog()
                     .temporaryView(new Identifier(read, true, Position.NONE))
@@ -111,7 +116,13 @@ public final class ViewDefinitionBinder {
         String mark = edition > 1 && views.ofEdition().contains(stored) ? View.markOf(edition) : "";
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
-        View view = new View(stored, nameCase, columns, mark + text, List.copyOf(views.tables()), Instant.EPOCH);
+        View view = new View(
+                stored,
+                nameCase,
+                columns,
+                mark + text + (create.checksWrites() ? View.CHECK_OPTION : ""),
+                List.copyOf(views.tables()),
+                Instant.EPOCH);
         List<SqlTable> tables =
                 view.tables().stream().map(binding.catalog()::table).toList();
         return new Plan.CreatingView(view, tables, create.orReplace(), create.ifNotExists());
@@ -198,6 +209,7 @@ public final class ViewDefinitionBinder {
                 rename.name(),
                 ViewBinder.names(view),
                 ViewBinder.parse(view),
+                view.checksWrites(),
                 position);
         return new Plan.RenamingView(view, create(copy, view.query(), view.dialect(), view.edition()));
     }

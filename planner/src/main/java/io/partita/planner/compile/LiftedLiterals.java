@@ -4,6 +4,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Literals;
+import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -113,7 +114,9 @@ final class LiftedLiterals implements Literals {
     }
 
     private int literalOf(Scalar scalar) {
-        return scalar instanceof Scalar.Argument argument && argument.slot() >= shape.parameters()
+        return scalar instanceof Scalar.Argument argument
+                        && argument.slot() >= shape.parameters()
+                        && argument.slot() < Arguments.FIRST_STAGE_SLOT
                 ? lifted.get(argument.slot() - shape.parameters())
                 : -1;
     }

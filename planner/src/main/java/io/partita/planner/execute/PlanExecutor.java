@@ -7,7 +7,6 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
-import io.partita.parser.syntax.Statement.ExplainFormat;
 import io.partita.planner.execute.access.ReadState;
 import io.partita.planner.execute.access.UnexpiredItems;
 import io.partita.planner.execute.access.Workers;
@@ -639,9 +638,11 @@ public final class PlanExecutor {
                                 forecast,
                                 context(arguments, execution)))
                 .with("advice", OrderAdvice.of(plan.plan(), context(arguments, execution)));
-        List<String> lines = plan.format() == ExplainFormat.JSON
-                ? List.of(explanation.json())
-                : explanation.text().lines().toList();
+        List<String> lines = switch (plan.format()) {
+            case JSON -> List.of(explanation.json());
+            case XML -> List.of(explanation.xml());
+            case TEXT -> explanation.text().lines().toList();
+        };
         return new ListedRows(
                 Plan.Explaining.COLUMNS,
                 lines.stream().map(line -> List.of(AttributeValue.of(line))).toList());

@@ -144,10 +144,11 @@ final class PageRoutes {
         Connection connection = kind.equals("model")
                 ? DriverManager.getConnection("jdbc:partita:mem:?dialect=" + dialect)
                 : database.connect();
-        if (kind.equals("partiql") || kind.equals("edit")) {
+        if (kind.equals("partiql") || kind.equals("edit") || kind.matches("dialect:(sql|partiql|postgresql)")) {
             connection
                     .unwrap(PartitaConnection.class)
-                    .setProperty(ConnectionProperty.DIALECT, kind.equals("edit") ? dialect : kind);
+                    .setProperty(
+                            ConnectionProperty.DIALECT, kind.equals("edit") ? dialect : kind.replace("dialect:", ""));
         }
         return connection;
     }

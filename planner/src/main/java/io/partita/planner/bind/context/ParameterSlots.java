@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
 public final class ParameterSlots {
-    private static final ParameterDescription UNKNOWN = new ParameterDescription(SqlType.ANY, null, false, null, false);
+    private static final ParameterDescription UNKNOWN =
+            new ParameterDescription(SqlType.ANY, null, false, null, false, null);
 
     private final List<ParameterDescription> descriptions = new ArrayList<>();
 
@@ -48,7 +49,7 @@ public final class ParameterSlots {
             descriptions.add(UNKNOWN);
         }
         if (spreads) {
-            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null, false));
+            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null, false, null));
         }
         return new Scalar.Argument(parameter.index(), spreads);
     }
@@ -66,7 +67,8 @@ public final class ParameterSlots {
             ParameterDescription known = descriptions.get(argument.slot());
             describe(
                     argument.slot(),
-                    new ParameterDescription(type, attribute, known.spreads(), known.operator(), known.keepsText()));
+                    new ParameterDescription(
+                            type, attribute, known.spreads(), known.operator(), known.keepsText(), known.suggested()));
         }
     }
 
@@ -77,7 +79,12 @@ public final class ParameterSlots {
             describe(
                     argument.slot(),
                     new ParameterDescription(
-                            known.type(), known.attribute(), known.spreads(), operator, known.keepsText()));
+                            known.type(),
+                            known.attribute(),
+                            known.spreads(),
+                            operator,
+                            known.keepsText(),
+                            known.suggested()));
         }
     }
 
@@ -87,7 +94,31 @@ public final class ParameterSlots {
             ParameterDescription known = descriptions.get(parameter.index());
             describe(
                     parameter.index(),
-                    new ParameterDescription(known.type(), known.attribute(), known.spreads(), known.operator(), true));
+                    new ParameterDescription(
+                            known.type(),
+                            known.attribute(),
+                            known.spreads(),
+                            known.operator(),
+                            true,
+                            known.suggested()));
+        }
+    }
+
+    /** Notes PostgreSQL's name of a type, for the clients that ask what to send. */
+    public void suggest(Scalar value, String type) {
+        if (value instanceof Scalar.Argument argument
+                && argument.slot() >= 0
+                && argument.slot() < descriptions.size()) {
+            ParameterDescription known = descriptions.get(argument.slot());
+            describe(
+                    argument.slot(),
+                    new ParameterDescription(
+                            known.type(),
+                            known.attribute(),
+                            known.spreads(),
+                            known.operator(),
+                            known.keepsText(),
+                            type));
         }
     }
 

@@ -2,8 +2,12 @@ package io.partita.planner.bind.context;
 
 import io.partita.parser.syntax.Node;
 import io.partita.parser.syntax.Query;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.StageValue;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.type.ColumnDescription;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -69,6 +73,21 @@ public final class Stages {
             add(table, new Plan.Stage(table.name().text(), plan, plan.columns()));
         }
         return rows(table);
+    }
+
+    /** Makes a stage of a query of one value at its first use, and returns that value. */
+    public Scalar.Call valueOf(Node source, Supplier<Unplanned> query) {
+        if (planner == null) {
+            throw BindingRefusals.unsupported(
+                    "a definition takes no subquery here; write a constant", source.position());
+        } else if (!numbers.containsKey(source)) {
+            Plan.Reading plan = (Plan.Reading) planner.apply(query.get());
+            add(source, new Plan.Stage(String.valueOf(stages.size() + 1), plan, plan.columns()));
+        }
+        ColumnDescription column = rows(source).columns().get(0);
+        return new Scalar.Call(
+                new StageValue(column.certainType(), column.form()),
+                List.of(new Scalar.Argument(Arguments.FIRST_STAGE_SLOT + numbers.get(source), false)));
     }
 
     public void add(Node source, Plan.Stage stage) {

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.SqlTable;
@@ -12,6 +13,7 @@ import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,8 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
                                         ? of("ARRAY", each)
                                         : NestedBinder.bagAsList(each))
                                 .toList());
+            case "COUNT" ->
+                arguments.size() == 1 && starred(arguments.get(0)) != null ? as(call, name, withRows(arguments)) : call;
             case "ARRAY_LENGTH" -> hasTwo ? as(call, "ARRAY_UPPER", arguments) : call;
             case "TO_JSONB", "ROW_TO_JSON", "JSONB_BUILD_OBJECT", "JSONB_BUILD_ARRAY" ->
                 as(call, name, withRows(arguments));
@@ -67,7 +71,22 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
     }
 
     private List<Expression> withRows(List<Expression> arguments) {
-        return arguments.stream().map(this::orRow).toList();
+        return arguments.stream()
+                .map(argument -> orRow(Objects.requireNonNullElse(starred(argument), argument)))
+                .toList();
+    }
+
+    /** The name of the table, if the argument is {@code table.*}. */
+    private @Nullable Expression starred(Expression argument) {
+        return scope != null
+                        && NestedForm.of(argument) == NestedForm.EACH_MEMBER
+                        && ((FunctionCall) argument).arguments().get(0) instanceof Expression.ListLiteral first
+                        && first.elements().size() == 1
+                        && first.elements().get(0) instanceof PathExpression path
+                        && path.steps().isEmpty()
+                        && scope.tableCalled(path.root()) != null
+                ? path
+                : null;
     }
 
     /** The name of a SQL table stands for all its columns, also those that an item lacks. */

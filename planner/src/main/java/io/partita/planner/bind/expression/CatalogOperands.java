@@ -3,7 +3,6 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.TypeName;
-import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -27,6 +26,8 @@ public record CatalogOperands(ExpressionBinder expressions) {
     private static final Set<String> TEXT_TYPES =
             Set.of("NAME", "\"char\"", "\"name\"", "SQL_IDENTIFIER", "CHARACTER_DATA", "YES_OR_NO");
     private static final Set<String> OF_SUBSCRIPTS = Set.of("ARRAY_LOWER", "ARRAY_UPPER");
+    private static final Set<String> TRANSACTION_COLUMNS =
+            Set.of("xmin", "xmax", "relfrozenxid", "datfrozenxid", "transactionid", "backend_xid", "backend_xmin");
     private static final Scalar ONE = new Scalar.Constant(AttributeValue.of(1));
 
     /** Binds a cast to a type of the catalog, or returns null for any other. */
@@ -42,10 +43,11 @@ public record CatalogOperands(ExpressionBinder expressions) {
                     ? new Scalar.Call(CatalogFunction.find("TO_" + form, catalog()), List.of(operand))
                     : CatalogFunction.cast(operand, form, catalog());
         }
-        return TEXT_TYPES.contains(type.name()) && expressions.binding().has(Meaning.POSTGRESQL_METADATA)
+        String plain = TEXT_TYPES.contains(type.name()) ? "TEXT" : type.name().equals("XID") ? "BIGINT" : null;
+        return plain != null && expressions.binding().has(Meaning.POSTGRESQL_METADATA)
                 ? expressions.bind(new Expression.Cast(
                         cast.operand(),
-                        new TypeName("TEXT", List.of(), type.position()),
+                        new TypeName(plain, List.of(), type.position()),
                         cast.lenient(),
                         cast.position()))
                 : null;
@@ -56,9 +58,9 @@ public record CatalogOperands(ExpressionBinder expressions) {
                 ? list.elements()
                 : DocumentOperands.elements(cast.operand());
         if (names == null) {
-            throw BindingRefusals.unsupported(
-                    "only a literal can be cast to " + element.name() + "[]; cast the elements of UNNEST",
-                    cast.position());
+            return new Scalar.Call(
+                    CatalogFunction.find(form(element) + "NAMES", catalog()),
+                    List.of(expressions.bind(cast.operand())));
         }
         return expressions.bind(new Expression.ListLiteral(
                 names.stream()
@@ -154,5 +156,15 @@ public record CatalogOperands(ExpressionBinder expressions) {
 
     private SqlCatalog catalog() {
         return expressions.binding().catalog();
+    }
+
+    boolean isAgeOfTransaction(Expression.FunctionCall call) {
+        return call.name().text().equalsIgnoreCase("AGE")
+                && call.arguments().size() == 1
+                && expressions.binding().has(Meaning.POSTGRESQL_METADATA)
+                && (call.arguments().get(0) instanceof Expression.Cast cast
+                        ? cast.type().name().equals("XID")
+                        : call.arguments().get(0) instanceof Expression.PathExpression path
+                                && TRANSACTION_COLUMNS.contains(ColumnLabels.of(path)));
     }
 }

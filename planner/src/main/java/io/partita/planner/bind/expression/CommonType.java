@@ -138,6 +138,11 @@ public final class CommonType {
     Scalar call(ScalarFunction function, List<Expression> written, List<Scalar> operands) {
         List<Integer> places = resultPlaces(function, operands.size());
         List<Scalar> results = places.stream().map(operands::get).toList();
+        results.stream()
+                .filter(result -> !isOpen(result))
+                .findFirst()
+                .ifPresent(typed ->
+                        results.forEach(result -> documents.expressions().suggest(result, typed)));
         if (documents.expressions().binding().has(Meaning.STRICT_TYPES)) {
             List<Expression> ofResults = resultPlaces(function, written.size()).stream()
                     .map(written::get)

@@ -19,6 +19,7 @@ import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
@@ -79,8 +80,16 @@ public record DocumentOperands(ExpressionBinder expressions) {
                 ? (hasTypedArrays() && element != SqlType.JSON && element != SqlType.ANY
                                 ? ArrayOperator.CAST
                                 : ArrayOperator.READ)
-                        .of(bound, name(element))
+                        .of(ofElements(bound, element), name(element))
                 : bound;
+    }
+
+    /** Notes the type of an array that is a parameter. */
+    private Scalar ofElements(Scalar array, SqlType element) {
+        if (element != SqlType.ANY) {
+            expressions.binding().parameters().suggest(array, "_" + PostgresqlType.shortName(element, ""));
+        }
+        return array;
     }
 
     /** The elements of a literal in braces, as literals; null for any other expression. */
@@ -205,7 +214,7 @@ public record DocumentOperands(ExpressionBinder expressions) {
                 .map(this::elementType)
                 .filter(type -> type != SqlType.ANY && hasTypedArrays())
                 .findFirst()
-                .map(type -> ArrayOperator.READ.of(open, name(type)))
+                .map(type -> ArrayOperator.READ.of(ofElements(open, type), name(type)))
                 .orElse(open);
     }
 

@@ -14,6 +14,7 @@ import io.partita.parser.syntax.LongSum;
 import io.partita.parser.syntax.NestedForm;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.Column;
@@ -35,6 +36,7 @@ import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
@@ -95,7 +97,14 @@ public final class ExpressionBinder {
     /** The literal as what it means beside a value, which is bound already. */
     Expression quoted(Expression written, Scalar beside) {
         strict().requireFit(written, beside);
-        return QuotedValues.read(written, types.of(beside));
+        SqlType type = types.of(beside);
+        if (written instanceof StringLiteral text
+                && type == SqlType.BINARY
+                && keyType(beside) != null
+                && bytesBeside(beside) == TypedText.BYTEA) {
+            return QuotedValues.cast(text, "BYTEA");
+        }
+        return QuotedValues.read(written, type);
     }
 
     public ScalarTypes types() {
@@ -171,7 +180,9 @@ public final class ExpressionBinder {
 
     /** Binds an expression that stands where a truth value is expected, as in WHERE. */
     public Scalar condition(Expression expression) {
-        return coercion.truth(expression, bind(expression));
+        Scalar value = bind(expression);
+        binding.parameters().suggest(value, PostgresqlType.BOOL.typeName());
+        return coercion.truth(expression, value);
     }
 
     public List<Scalar> bindAll(List<Expression> expressions) {
@@ -208,8 +219,7 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.FunctionCall call && NestedForm.of(call) != null) {
             return new NestedBinder(this, scope).bind(NestedForm.of(call), call);
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
-            return new RowText(this, scope)
-                    .of(call.arguments().get(0), bind(call.arguments().get(0)));
+            return new RowText(this, scope).bind(call.arguments().get(0));
         } else if (expression instanceof Expression.FunctionCall call) {
             Scalar switched = dialect().switched(call);
             return switched == null
@@ -387,7 +397,10 @@ public final class ExpressionBinder {
         if (function == ScalarFunctions.MINUS && deletesKey(left, arithmetic.right(), right)) {
             return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
         }
-        Scalar temporal = temporal(arithmetic, left, right);
+        Scalar temporal = temporal(
+                arithmetic,
+                binding.parameters().typed(left),
+                binding.parameters().typed(right));
         if (temporal != null) {
             return dialect().interval(temporal);
         } else if (function == ScalarFunctions.MINUS && deletesFromAttribute(left, arithmetic.right(), right)) {
@@ -541,6 +554,7 @@ public final class ExpressionBinder {
         Scalar bound = castOperand(cast, type);
         Scalar operand = types.asTextOfJson(type == SqlType.STRING ? dialect().text(bound) : bound, type);
         binding.parameters().expect(cast.operand(), type, null);
+        suggest(cast);
         if (type == SqlType.JSON && !cast.lenient() && binding.has(Meaning.JSON_VALUES)) {
             return documents().parsed(cast.operand(), operand);
         } else if (cast.type().element().isPresent() && !cast.lenient()) {
@@ -561,6 +575,9 @@ public final class ExpressionBinder {
     }
 
     private Scalar castOperand(Expression.Cast cast, SqlType type) {
+        if (type == SqlType.STRING && RowPredicates.row(cast.operand()) != null) {
+            return new RowText(this, scope).bind(cast.operand());
+        }
         Scalar bound = cast.type().element().isPresent()
                         && cast.operand() instanceof Expression.ListLiteral list
                         && binding.has(Meaning.TYPED_ARRAYS)
@@ -671,6 +688,8 @@ public final class ExpressionBinder {
         boolean isLeaf = counterpart instanceof Scalar.Attribute || counterpart instanceof Scalar.Column;
         if (scope != null && isLeaf) {
             binding.parameters().expect(expression, writtenType(counterpart), scope.attribute(counterpart));
+        } else if (expression instanceof Expression.Parameter parameter) {
+            suggest(new Scalar.Argument(parameter.index(), false), counterpart);
         }
     }
 
@@ -749,5 +768,31 @@ public final class ExpressionBinder {
     /** The list of the rows that a function makes. */
     public Scalar rows(LibraryFunction function, Expression.FunctionCall call) {
         return functions.rows(function, call);
+    }
+
+    /** Notes the type that PostgreSQL would infer for a parameter that stands beside a value. */
+    void suggest(Scalar parameter, Scalar beside) {
+        if (parameter instanceof Scalar.Argument) {
+            SqlType type = types.describe("", beside).inItsForm().type();
+            if (type.stored() == AttributeType.N
+                    || type.isTemporal()
+                    || type == SqlType.BOOLEAN
+                    || type == SqlType.BINARY
+                    || type == SqlType.INTERVAL) {
+                binding.parameters().suggest(parameter, PostgresqlType.shortName(type, ""));
+            }
+        }
+    }
+
+    /** A cast to an array or a UUID says more of a parameter than its SQL type does. */
+    private void suggest(Expression.Cast cast) {
+        TypeName single = cast.type().element().orElse(cast.type());
+        boolean isArray = cast.type().element().isPresent();
+        if (cast.operand() instanceof Expression.Parameter && (isArray || typedText(single.name()) == TypedText.UUID)) {
+            PostgresqlType type = single.alias().equals(Optional.of("OID"))
+                    ? PostgresqlType.OID
+                    : PostgresqlType.of(TypeNames.ofElement(DeclaredType.of(single.name())), single.name());
+            binding.parameters().suggest(bind(cast.operand()), (isArray ? "_" : "") + type.typeName());
+        }
     }
 }

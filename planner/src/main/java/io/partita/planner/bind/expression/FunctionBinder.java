@@ -113,6 +113,10 @@ public final class FunctionBinder {
             return new Scalar.Constant(
                     AttributeValue.of(binding.catalog().databases().current()));
         }
+        if (expressions.ofCatalog().isAgeOfTransaction(call)) {
+            // The catalog has no history, so a tool that asks what has changed must take every row for new.
+            return new Scalar.Constant(AttributeValue.of(0), SqlType.INTEGER);
+        }
         if (named.isNow()) {
             Scalar now = new Scalar.Now(SqlType.valueOf(named.signature().result()));
             return binding.has(Meaning.TRANSACTION_TIME) ? ClockReading.named(name, now) : now;
@@ -203,6 +207,8 @@ public final class FunctionBinder {
     }
 
     private Scalar nullIfEqual(List<Expression> written, List<Scalar> operands) {
+        expressions.suggest(operands.get(0), operands.get(1));
+        expressions.suggest(operands.get(1), operands.get(0));
         List<Scalar> compared = expressions.compared().of(written, operands);
         return compared.stream().map(UntypedText::strip).toList().equals(operands)
                 ? new Scalar.Call(ScalarFunctions.NULLIF, compared)

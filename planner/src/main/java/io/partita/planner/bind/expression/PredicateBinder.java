@@ -21,6 +21,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.predicate.PredicateKinds;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import java.util.ArrayList;
@@ -258,6 +259,14 @@ final class PredicateBinder {
                 ? elements(binding.parameters().bind(parameter, true))
                 : elements(in.collection());
         expressions.expect(in.collection(), operand);
+        SqlType element = expressions
+                .types()
+                .forms()
+                .of(Coercion.ELEMENTS.strip(elements))
+                .element();
+        if (element != null && element != SqlType.ANY && element != SqlType.STRING) {
+            binding.parameters().suggest(operand, PostgresqlType.shortName(element, ""));
+        }
         return equality(ScalarFunctions.IN, List.of(in.operand(), in.collection()), List.of(operand, elements));
     }
 

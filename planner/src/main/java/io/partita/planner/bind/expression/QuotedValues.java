@@ -7,8 +7,11 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.NumberLiteral;
 import io.partita.parser.syntax.Expression.StringLiteral;
+import io.partita.parser.syntax.TypeName;
+import io.partita.planner.model.expression.SpelledTimes;
 import io.partita.planner.model.expression.TextReadings;
 import io.partita.planner.model.type.SqlType;
+import java.util.List;
 
 /** A literal in quotes beside a number or a boolean is one, as in PostgreSQL: {@code n = '5'}. */
 final class QuotedValues {
@@ -23,7 +26,16 @@ final class QuotedValues {
             return new NumberLiteral(number.value(), literal.position());
         } else if (beside == SqlType.BOOLEAN && TextReadings.bool(literal.value()) instanceof BooleanValue bool) {
             return new BooleanLiteral(bool.value(), literal.position());
+        } else if ((beside == SqlType.DATE || beside.isTimestamp())
+                && (SpelledTimes.readsClock(literal.value())
+                        || !SpelledTimes.inIso(literal.value()).equals(literal.value()))) {
+            return cast(literal, beside == SqlType.DATE || beside == SqlType.TIMESTAMPTZ ? beside.name() : "TIMESTAMP");
         }
         return literal;
+    }
+
+    static Expression cast(StringLiteral literal, String type) {
+        return new Expression.Cast(
+                literal, new TypeName(type, List.of(), literal.position()), false, literal.position());
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.expression;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.FunctionCall;
 import io.partita.parser.syntax.Expression.PathExpression;
@@ -62,6 +63,12 @@ public record RowText(
     }
 
     private static Query.Output marked(Query.Output output, List<ColumnDescription> columns) {
+        if (RowPredicates.row(output.expression()) != null) {
+            return new Query.Output(
+                    FunctionCall.of(MARK, List.of(output.expression()), output.position()),
+                    output.alias().or(() -> Optional.of(MARK)),
+                    output.position());
+        }
         if (!(output.expression() instanceof PathExpression path)
                 || !path.steps().isEmpty()) {
             return output;
@@ -91,13 +98,28 @@ public record RowText(
         List<Scalar> fields = columns(path.root(), value)
                 .map(name -> expressions.bind(new PathExpression(
                         path.root(), List.of(new Expression.NameStep(name, Position.NONE)), path.position())))
-                .map(field -> expressions.dialect().text(expressions.dialect().padded(field)))
                 .toList();
-        return fields.isEmpty()
-                ? value
-                : new Scalar.Call(
-                        DialectFunction.ROW_TEXT,
-                        Stream.concat(Stream.of(value), fields.stream()).toList());
+        return fields.isEmpty() ? value : text(value, fields);
+    }
+
+    /** Binds an expression whose text is wanted, which may be a row of values. */
+    Scalar bind(Expression written) {
+        Expression.RowValue row = RowPredicates.row(written);
+        return row == null
+                ? of(written, expressions.bind(written))
+                : text(
+                        new Scalar.Constant(AttributeValue.of(true)),
+                        row.elements().stream().map(this::bind).toList());
+    }
+
+    private Scalar text(Scalar row, List<Scalar> fields) {
+        DialectBinder dialect = expressions.dialect();
+        return new Scalar.Call(
+                DialectFunction.ROW_TEXT,
+                Stream.concat(
+                                Stream.of(row),
+                                fields.stream().map(dialect::padded).map(dialect::text))
+                        .toList());
     }
 
     private Stream<Identifier> columns(Identifier name, Scalar value) {

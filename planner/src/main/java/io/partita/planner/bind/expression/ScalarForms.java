@@ -20,6 +20,7 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.expression.StageValue;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.expression.WindowFunction;
@@ -108,6 +109,8 @@ public record ScalarForms(ScalarTypes types, @Nullable Scope scope) {
             return ValueForm.decimal(number(call, call.operands().size() - 1));
         } else if (function instanceof RunningSum sum) {
             return sum.form();
+        } else if (function instanceof StageValue stage) {
+            return stage.form();
         } else if (function instanceof CatalogFunction ofCatalog
                 && !ofCatalog.form().equals(ValueForm.NONE)) {
             return ofCatalog.form();

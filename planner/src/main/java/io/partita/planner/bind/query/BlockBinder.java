@@ -154,7 +154,7 @@ final class BlockBinder {
                 ofRows.qualify() == null ? null : groups.ofGroup(ofRows.qualify()));
         // Last, because the other clauses may add keys.
         BoundRelation.Grouping grouping = groups.grouping(having == null ? null : groups.ofGroup(having));
-        BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
+        BoundRelation.Bounds bounds = new RowCountBinder(relations).bounds(query);
         BoundRelation input = relation.get();
         if (picked.firstOf().isEmpty() && picked.qualify() == null && !query.withTies()) {
             return new BoundRelation.Block(

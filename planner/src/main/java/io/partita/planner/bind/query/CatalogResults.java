@@ -21,7 +21,8 @@ public final class CatalogResults {
     private CatalogResults() {}
 
     /** Binds a query whose rows go to the client. */
-    public static BoundStatement bind(Query written, Binding binding) {
+    public static BoundStatement bind(Query given, Binding binding) {
+        Query written = RowText.inResult(given, List.of(), binding);
         BoundStatement first = new QueryBinder(binding).bind(written);
         Query query = RowText.inResult(written, columns(first), binding);
         BoundStatement bound = query.equals(written) ? first : new QueryBinder(binding).bind(query);

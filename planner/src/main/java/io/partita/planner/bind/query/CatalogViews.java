@@ -8,6 +8,7 @@ import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.RowNode;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.system.CatalogView;
 import io.partita.planner.model.system.SystemCatalog;
 import java.util.List;
@@ -62,7 +63,7 @@ final class CatalogViews {
                                 new RowNode.Catalog(view, null),
                                 view.descriptions().size(),
                                 ROWS),
-                        view.descriptions()));
+                        binding.has(Meaning.EXACT_CATALOG) ? view.exactDescriptions() : view.descriptions()));
     }
 
     private static boolean isHidden(Identifier name, Binding binding) {

@@ -35,8 +35,8 @@ final class CommonTables {
     /** Binds one use of a common table. */
     @FunctionalInterface
     private interface UseBinder {
-        /** @param isInSubquery whether the name stands in a subquery of an expression, or a lateral one */
-        BoundRelation.Query bind(Identifier written, boolean isInSubquery);
+        /** @param outer the SELECT around the one that has the name, if that is a subquery of an expression or a lateral one */
+        BoundRelation.Query bind(Identifier written, @Nullable RelationScope outer);
     }
 
     CommonTables(RelationBinder relations) {
@@ -44,11 +44,11 @@ final class CommonTables {
     }
 
     /** Binds something where the common tables of a query are visible too. */
-    <T> T with(Query query, Supplier<T> binder) {
+    <T> T with(Query query, @Nullable RelationScope around, Supplier<T> binder) {
         VisibleTable all = visible;
         if (query.recursive()) {
             for (CommonTable table : query.with()) {
-                all = adding(all, table.name(), (written, isInSubquery) -> {
+                all = adding(all, table.name(), (written, user) -> {
                     throw BindingRefusals.invalid(
                             "the common table " + written.text()
                                     + " is defined later; move it before the tables that read it",
@@ -64,11 +64,19 @@ final class CommonTables {
             VisibleTable before = all;
             CommonIdentity identity =
                     new CommonIdentity(table.name().text(), table.materialized().orElse(null));
-            all = adding(before, table.name(), (written, isInSubquery) -> {
+            all = adding(before, table.name(), (written, user) -> {
                 Stages stages = relations.binding().stages();
                 int calls = stages.volatileCalls();
-                BoundRelation.Query rows =
-                        use(identity, query.recursive() ? recursive(table, identity, before) : plain(table, before));
+                RelationScope outer = around == null ? null : user;
+                Supplier<BoundRelation.Query> body = () ->
+                        query.recursive() ? recursive(table, identity, before, outer) : plain(table, before, outer);
+                int reads = outer == null ? 0 : outer.readsFromWithin();
+                BoundRelation.Query bound = outer == null ? body.get() : outer.seeingFrom(around, body);
+                if (outer != null && outer.readsFromWithin() > reads) {
+                    // Its rows depend on the outer row, so it is a derived table at each use.
+                    return bound;
+                }
+                BoundRelation.Query rows = use(identity, bound);
                 return stages.volatileCalls() > calls && stages.isShared(table) ? staged(table, rows) : rows;
             });
         }
@@ -76,11 +84,11 @@ final class CommonTables {
     }
 
     /** The common table of this name, if there is one. */
-    Optional<BoundRelation.Query> find(Identifier name, boolean isInSubquery) {
+    Optional<BoundRelation.Query> find(Identifier name, @Nullable RelationScope outer) {
         return Stream.iterate(visible, Objects::nonNull, VisibleTable::next)
                 .filter(each -> FromSource.matches(each.name(), name))
                 .findFirst()
-                .map(each -> each.use().bind(name, isInSubquery));
+                .map(each -> each.use().bind(name, outer));
     }
 
     boolean has(Identifier name) {
@@ -128,44 +136,45 @@ final class CommonTables {
         return query.columns().stream().map(ColumnDescription::label).toList();
     }
 
-    private BoundRelation.Query plain(CommonTable table, @Nullable VisibleTable before) {
+    private BoundRelation.Query plain(CommonTable table, @Nullable VisibleTable before, @Nullable RelationScope outer) {
         if (!table.traces().isEmpty()) {
             throw RecursionTraces.misplaced(table);
         }
-        return seeing(before, () -> relations.open(table.query(), null)).renamed(table.columns(), relations.binding());
+        return seeing(before, () -> relations.open(table.query(), outer)).renamed(table.columns(), relations.binding());
     }
 
     /** A table of WITH RECURSIVE that does not name itself is a plain one. */
-    private BoundRelation.Query recursive(CommonTable table, CommonIdentity identity, @Nullable VisibleTable before) {
-        VisibleTable outsideOfStep = adding(before, table.name(), (written, isInSubquery) -> {
+    private BoundRelation.Query recursive(
+            CommonTable table, CommonIdentity identity, @Nullable VisibleTable before, @Nullable RelationScope outer) {
+        VisibleTable outsideOfStep = adding(before, table.name(), (written, user) -> {
             throw misplaced(written);
         });
         Query query = table.query();
         if (!(query.body() instanceof Query.SetOperation union) || union.operator() != Query.SetOperator.UNION) {
-            return plain(table, outsideOfStep);
+            return plain(table, outsideOfStep, outer);
         }
         Function<Query.QueryBody, Query> part = body -> new Query(
                 query.with(), query.recursive(), body, List.of(), Optional.empty(), Optional.empty(), body.position());
-        BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), null))
+        BoundRelation.Query seed = seeing(outsideOfStep, () -> relations.bind(part.apply(union.left()), outer))
                 .renamed(table.columns(), relations.binding());
         if (!table.traces().isEmpty()) {
             List<Identifier> columns = labels(seed).stream()
                     .map(label -> new Identifier(label, true, table.position()))
                     .toList();
-            return recursive(new RecursionTraces(table, columns).rewritten(union), identity, before);
+            return recursive(new RecursionTraces(table, columns).rewritten(union), identity, before, outer);
         }
         BoundRelation.Latest latest = new BoundRelation.Latest(identity, labels(seed));
         AtomicBoolean isNamed = new AtomicBoolean();
         BoundRelation.Query step = seeing(
-                adding(before, table.name(), (written, isInSubquery) -> {
-                    if (isInSubquery || isNamed.getAndSet(true)) {
+                adding(before, table.name(), (written, user) -> {
+                    if (user != outer || isNamed.getAndSet(true)) {
                         throw misplaced(written);
                     }
                     return new BoundRelation.Query(latest, seed.columns());
                 }),
-                () -> relations.bind(part.apply(union.right()), null));
+                () -> relations.bind(part.apply(union.right()), outer));
         if (!isNamed.get()) {
-            return plain(table, outsideOfStep);
+            return plain(table, outsideOfStep, outer);
         } else if (!query.orderBy().isEmpty()
                 || query.limit().isPresent()
                 || query.offset().isPresent()) {

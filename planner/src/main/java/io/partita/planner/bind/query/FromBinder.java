@@ -128,7 +128,7 @@ final class FromBinder {
         Optional<BoundRelation.Query> common = reference.index().isEmpty()
                 ? relations
                         .commonTables()
-                        .find(reference.table(), outer != null)
+                        .find(reference.table(), outer)
                         .or(() -> CatalogViews.bind(reference, binding))
                 : CatalogViews.bind(reference, binding);
         if (common.isPresent()) {

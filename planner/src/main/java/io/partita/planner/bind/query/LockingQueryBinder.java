@@ -71,6 +71,8 @@ public final class LockingQueryBinder {
                     QueryErrorCode.UNKNOWN_TABLE,
                     "FROM has no table \"" + name.text() + "\" to lock; name it by its alias, if it has one",
                     name.position());
+        } else if (select.from().isEmpty() && isStatement) {
+            return binder.apply(query);
         } else if (locked.isEmpty()) {
             throw refusal("a query without a table", statement.position());
         }

@@ -63,8 +63,14 @@ record RangeBinder(RelationScope scope, ExpressionBinder expressions) {
                                 ? scope.resolve(path)
                                 : expressions.bind(NestedBinder.bagAsList(unnested.source())));
         RangedValue rule = rule(unnested, value);
-        Identifier name =
-                unnested.alias().orElse(new Identifier(lastName(unnested.source()), false, unnested.position()));
+        Identifier name = unnested.alias()
+                .orElse(new Identifier(
+                        unnested.ranging() == Relation.Ranging.UNNEST
+                                        && expressions.binding().has(Meaning.EXACT_CATALOG)
+                                ? "unnest"
+                                : lastName(unnested.source()),
+                        false,
+                        unnested.position()));
         ColumnDescription element = expressions.documents().column(name.text(), value);
         String at = unnested.at().map(Identifier::text).orElse("");
         MemberNames shape = DocumentPlace.of(value, scope).knownShape(expressions.binding());

@@ -15,10 +15,12 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnLabels;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +78,7 @@ public final class RelationBinder {
         binding.work().add(QUERY_PARTS);
         List<Hint> around = inherited;
         inherited = HintsOfTables.inherited(around, query);
-        BoundRelation.Query bound = commonTables.with(query, () -> body(query, outer, isOpen));
+        BoundRelation.Query bound = commonTables.with(query, outer, () -> body(query, outer, isOpen));
         inherited = around;
         depth--;
         return bound;
@@ -99,6 +101,18 @@ public final class RelationBinder {
         return new BoundStatement.Related(bound, correlation, false);
     }
 
+    /** The value of an expression that is computed once, before the statement, and therefore reads no row of it. */
+    public Scalar.Call computedFirst(
+            Expression written, UnaryOperator<Expression> conversion, List<Query.CommonTable> with) {
+        Position at = written.position();
+        Select value = withoutFrom(List.of(new Query.Output(conversion.apply(written), Optional.empty(), at)), at);
+        return binding.stages()
+                .valueOf(
+                        written,
+                        () -> statement(
+                                new Query(with, false, value, List.of(), Optional.empty(), Optional.empty(), at)));
+    }
+
     void requireStage(Query.Effect effect) {
         RowNode.StageRows unused = binding.stages().rows(effect);
     }
@@ -119,7 +133,7 @@ public final class RelationBinder {
             return new BlockBinder(binding, this, block, outer).bind(query, isOpen);
         }
         BoundRelation.Query bound = body(query.body(), outer, isOpen);
-        BoundRelation.Bounds bounds = new RowCountBinder(binding).bounds(query);
+        BoundRelation.Bounds bounds = new RowCountBinder(this).bounds(query);
 
         return query.orderBy().isEmpty() && bounds.isNone()
                 ? bound
@@ -202,6 +216,10 @@ public final class RelationBinder {
                             at)),
                     value.position()));
         }
+        return withoutFrom(items, at);
+    }
+
+    private static Select withoutFrom(List<Query.SelectItem> items, Position at) {
         return new Select(
                 List.of(),
                 false,

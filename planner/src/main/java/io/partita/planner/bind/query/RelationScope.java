@@ -59,6 +59,8 @@ final class RelationScope implements Scope {
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
     private @Nullable PathExpression correlation;
+    private boolean isHidden;
+    private int readsFromWithin;
     private final List<FromSource> sources = new ArrayList<>();
     private final List<Field> fields = new ArrayList<>();
     private final Map<SourceColumn, Scalar.Column> fieldsOfSources = new HashMap<>();
@@ -316,6 +318,9 @@ final class RelationScope implements Scope {
 
     /** What is known under this name, here or around. */
     private @Nullable Scalar find(PathExpression path) {
+        if (isHidden) {
+            return ofOuter(Objects.requireNonNull(outer).find(path), path);
+        }
         Scalar found = ofGroup(path);
         if (found == null) {
             found = qualified(path);
@@ -501,6 +506,9 @@ final class RelationScope implements Scope {
 
     /** An attribute that nobody has declared, of the only table that could have it. */
     private @Nullable Scalar assume(PathExpression path) {
+        if (isHidden) {
+            return ofOuter(Objects.requireNonNull(outer).assume(path), path);
+        }
         List<FromSource.OfTable> tables = sources.stream()
                 .filter(FromSource.OfTable.class::isInstance)
                 .map(FromSource.OfTable.class::cast)
@@ -547,6 +555,7 @@ final class RelationScope implements Scope {
     }
 
     private Scalar.Column ofOuter(RelationScope around, Scalar.Column column, Expression written) {
+        around.readsFromWithin++;
         BoundField meaning = around.fields.get(column.index()).meaning().get() instanceof BoundField.Outer further
                 ? new BoundField.Outer(further.levels() + 1, further.field(), further.name())
                 : new BoundField.Outer(1, column.index(), StatementFormatter.format(written));
@@ -557,6 +566,25 @@ final class RelationScope implements Scope {
         Scalar.Column field = field(meaning, () -> meaning, described, written);
         outerPlaces.put(field, around.place(column));
         return field;
+    }
+
+    /** Binds a subquery that stands here, and sees only the names of a scope further out and of those around it. */
+    <T> T seeingFrom(RelationScope innermost, Supplier<T> binder) {
+        if (this == innermost || outer == null) {
+            return binder.get();
+        }
+        boolean wasHidden = isHidden;
+        isHidden = true;
+        try {
+            return outer.seeingFrom(innermost, binder);
+        } finally {
+            isHidden = wasHidden;
+        }
+    }
+
+    /** How often subqueries have named a column of this scope, or of one around it. */
+    int readsFromWithin() {
+        return readsFromWithin;
     }
 
     private boolean hasDocumentTable() {

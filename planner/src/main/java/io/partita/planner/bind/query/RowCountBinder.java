@@ -2,6 +2,7 @@ package io.partita.planner.bind.query;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.TypeName;
@@ -25,9 +26,15 @@ final class RowCountBinder {
     private static final BigDecimal MOST = BigDecimal.valueOf(Long.MAX_VALUE);
 
     private final Binding binding;
+    private final RelationBinder relations;
 
     RowCountBinder(Binding binding) {
-        this.binding = binding;
+        this(new RelationBinder(binding));
+    }
+
+    RowCountBinder(RelationBinder relations) {
+        this.binding = relations.binding();
+        this.relations = relations;
     }
 
     BoundRelation.Bounds bounds(Query query) {
@@ -47,6 +54,12 @@ final class RowCountBinder {
             Scalar argument = binding.parameters().bind(parameter, false);
             binding.parameters().expect(parameter, SqlType.BIGINT, null);
             return argument;
+        } else if (Operands.hasSubquery(expression)
+                || Operands.anyMatch(expression, Expression.Parameter.class::isInstance)) {
+            return relations
+                    .computedFirst(expression, RowCountBinder::whole, List.of())
+                    .operands()
+                    .get(0);
         }
         AttributeValue value = expression instanceof Expression.NumberLiteral number
                 ? AttributeValue.of(number.value())
@@ -63,9 +76,12 @@ final class RowCountBinder {
 
     /** Returns null if the value is known only to an execution. */
     private @Nullable AttributeValue computed(Expression expression) {
-        Position at = expression.position();
-        return folded(new ExpressionBinder(binding, null)
-                .bind(new Expression.Cast(expression, new TypeName("BIGINT", List.of(), at), false, at)));
+        return folded(new ExpressionBinder(binding, null).bind(whole(expression)));
+    }
+
+    private static Expression whole(Expression count) {
+        Position at = count.position();
+        return new Expression.Cast(count, new TypeName("BIGINT", List.of(), at), false, at);
     }
 
     private @Nullable AttributeValue folded(Scalar scalar) {

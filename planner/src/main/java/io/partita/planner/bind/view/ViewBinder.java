@@ -117,8 +117,8 @@ public final class ViewBinder {
     public static Query parse(View view) {
         try {
             if ((view.dialect().has(Meaning.POSTGRESQL_NAMES)
-                            ? StatementParser.parsePostgresql(view.query())
-                            : StatementParser.parse(view.query()))
+                            ? StatementParser.parsePostgresql(view.withoutOption())
+                            : StatementParser.parse(view.withoutOption()))
                     instanceof Statement.QueryStatement query) {
                 return query.query();
             }

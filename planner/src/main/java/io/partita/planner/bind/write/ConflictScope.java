@@ -2,12 +2,15 @@ package io.partita.planner.bind.write;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.IndexStep;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.table.TableScope;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.names.UnsampledName.Use;
@@ -16,6 +19,7 @@ import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** The names in ON CONFLICT DO UPDATE: the item that is there, and {@code EXCLUDED}, the row that was to be inserted. */
 final class ConflictScope extends ForwardingScope {
@@ -23,10 +27,12 @@ final class ConflictScope extends ForwardingScope {
 
     private final TableScope table;
     private final Use inserted;
+    private final Function<Expression, Scalar> subqueries;
 
     /** @param inserted how the names of EXCLUDED are used; TESTED where only the execution knows the attributes of the row */
-    ConflictScope(TableScope table, Use inserted) {
+    ConflictScope(TableScope table, Use inserted, Function<Expression, Scalar> subqueries) {
         super(table);
+        this.subqueries = subqueries;
         this.inserted = inserted;
         this.table = table;
     }
@@ -48,6 +54,21 @@ final class ConflictScope extends ForwardingScope {
                             : AttributeValue.of(name((NameStep) step, operands.size() == 1))));
         }
         return new Scalar.Call(ScalarFunctions.STEP, operands);
+    }
+
+    @Override
+    public Scalar subquery(Expression expression) {
+        try {
+            return subqueries.apply(expression);
+        } catch (QueryException refused) {
+            throw refused.code() == QueryErrorCode.UNKNOWN_TABLE || refused.code() == QueryErrorCode.UNKNOWN_COLUMN
+                    ? QueryException.of(
+                            refused.code(),
+                            refused.getMessage()
+                                    + ". A subquery of ON CONFLICT runs once and sees neither row; one of MERGE sees both",
+                            refused)
+                    : refused;
+        }
     }
 
     static boolean isExcluded(PathExpression path) {

@@ -11,6 +11,7 @@ import io.partita.parser.syntax.Expression.RowValue;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.Statement.Insert;
 import io.partita.parser.syntax.Statement.InsertQuery;
@@ -21,6 +22,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.KeyType;
+import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.catalog.Column;
@@ -50,10 +52,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** INSERT, UPSERT and REPLACE, and the rows that the statement says. */
 public final class InsertBinder {
     private final Binding binding;
+    private final List<Query.CommonTable> with;
     private final Insert insert;
     private final WriteTarget target;
     private final SqlTable table;
@@ -63,6 +67,11 @@ public final class InsertBinder {
     private final ColumnRules rules;
 
     public InsertBinder(Binding binding, Insert insert) {
+        this(binding, insert, List.of());
+    }
+
+    InsertBinder(Binding binding, Insert insert, List<Query.CommonTable> with) {
+        this.with = with;
         this.binding = binding;
         this.target = WriteTarget.of(binding, insert.table(), insert.alias());
         this.table = target.table();
@@ -189,7 +198,10 @@ public final class InsertBinder {
                         ? update
                         : overwriting();
         boolean isOpaque = insert.source() instanceof InsertValue value && !(value.value() instanceof MapLiteral);
-        ConflictScope names = new ConflictScope(scope, isOpaque ? Use.TESTED : Use.READ);
+        ConflictScope names = new ConflictScope(
+                scope,
+                isOpaque ? Use.TESTED : Use.READ,
+                subquery -> new RelationBinder(binding).computedFirst(subquery, UnaryOperator.identity(), with));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(clause.assignments());
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));

@@ -65,30 +65,21 @@ public final class WriteBinding {
             return insert(insert, new InsertQuery(source.columns(), query, source.position()));
         }
         if (!(insert.source() instanceof InsertRows rows)
-                || rows.rows().stream().noneMatch(WriteBinding::hasSubquery)) {
-            return new InsertBinder(binding, insert).bind();
+                || rows.rows().stream().noneMatch(Operands::hasSubquery)) {
+            return new InsertBinder(binding, insert, with).bind();
         }
         binding.stages().share(with);
         return new BoundStatement.InSteps(rows.rows().stream()
                 .map(row -> insert(
                         insert,
-                        hasSubquery(row)
+                        Operands.hasSubquery(row)
                                 ? selected(insert.table(), rows.columns(), row, Optional.empty(), Optional.empty())
                                 : new InsertRows(rows.columns(), List.of(row), rows.position())))
                 .toList());
     }
 
     private BoundStatement insert(Insert insert, Statement.InsertSource source) {
-        return new InsertBinder(binding, insert.with(source)).bind();
-    }
-
-    private static boolean hasSubquery(Expression expression) {
-        return Operands.anyMatch(
-                expression,
-                each -> each instanceof Expression.ScalarSubquery
-                        || each instanceof Expression.Exists
-                        || each instanceof Expression.InQuery
-                        || each instanceof Expression.Quantified);
+        return new InsertBinder(binding, insert.with(source), with).bind();
     }
 
     /** A row of VALUES as a query. A column whose value is DEFAULT is left out. */

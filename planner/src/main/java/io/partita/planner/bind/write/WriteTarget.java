@@ -5,6 +5,8 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.query.ViewQueryBinder;
@@ -14,6 +16,7 @@ import io.partita.planner.bind.view.BoundView;
 import io.partita.planner.bind.view.ViewBinder;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
+import io.partita.planner.model.constraint.ViewCondition;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -42,7 +45,7 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
                 || (items.entity() == null && !binding.has(Meaning.WRITABLE_VIEWS))) {
             throw view.isNoTable(name.position());
         }
-        SqlTable table = binding.table(items.query().table().name(), name.position());
+        SqlTable table = checked(binding.table(items.query().table().name(), name.position()), view, binding);
         Entity entity = items.entity();
         return new WriteTarget(
                 entity == null ? table : table.through(entity),
@@ -115,5 +118,21 @@ record WriteTarget(SqlTable table, TableScope scope, List<Scalar> conjuncts) {
                     at);
         }
         return view.columns().get(place).label();
+    }
+
+    /** Adds the condition of the outermost view with a check option, which includes those of the views below it. */
+    private static SqlTable checked(SqlTable table, View view, Binding binding) {
+        if (view.checksWrites()
+                && new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of())
+                        instanceof BoundView.OfItems items) {
+            return table.checking(new Scalar.Call(
+                    new ViewCondition(view.name()), items.query().conjuncts()));
+        }
+        return ViewBinder.parse(view).body() instanceof Query.Select select
+                        && select.from().orElse(null) instanceof Relation.TableReference from
+                        && binding.catalog().named(from.table()) instanceof View below
+                        && !below.equals(view)
+                ? checked(table, below, binding)
+                : table;
     }
 }

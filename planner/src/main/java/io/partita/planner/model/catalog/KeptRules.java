@@ -9,6 +9,7 @@ import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Scalar;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -70,6 +71,10 @@ public final class KeptRules {
     @SuppressWarnings("ReferenceEquality")
     boolean isDecoded() {
         return stored != TableRules.NONE;
+    }
+
+    KeptRules with(Scalar.Call check) {
+        return new KeptRules(stored, () -> bound().with(check), entity);
     }
 
     KeptRules through(Entity view) {

@@ -14,6 +14,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.entity.Entity;
+import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -83,6 +84,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** This table as a statement writes it through a view that makes its keys. */
     public SqlTable through(Entity view) {
         return new SqlTable(description, columns, collections, kept.through(view));
+    }
+
+    /** The table as one statement writes it, with a further check. */
+    public SqlTable checking(Scalar.Call check) {
+        return new SqlTable(description, columns, collections, kept.with(check));
     }
 
     /** That view, or null. */

@@ -38,6 +38,9 @@ public record View(
     /** Begins the text of a query that was written in the dialect {@code postgresql}. */
     static final String POSTGRESQL = "/* postgresql */ ";
 
+    /** Ends the text of a view that refuses to write rows which it would not show. */
+    public static final String CHECK_OPTION = " WITH CHECK OPTION";
+
     public View {
         columns = List.copyOf(columns);
         tables = List.copyOf(tables);
@@ -86,7 +89,15 @@ public record View(
 
     /** Its query without the mark of its dialect. */
     public String writtenQuery() {
-        return query.startsWith(POSTGRESQL) ? query.substring(POSTGRESQL.length()) : query;
+        return query.startsWith(POSTGRESQL) ? withoutOption().substring(POSTGRESQL.length()) : withoutOption();
+    }
+
+    public boolean checksWrites() {
+        return query.endsWith(CHECK_OPTION);
+    }
+
+    public String withoutOption() {
+        return checksWrites() ? query.substring(0, query.length() - CHECK_OPTION.length()) : query;
     }
 
     /** The CREATE VIEW statement, without a semicolon. */

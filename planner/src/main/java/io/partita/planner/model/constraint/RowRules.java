@@ -14,6 +14,7 @@ import io.partita.planner.model.expression.ScalarFunction;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.predicate.AttributePaths;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -180,5 +181,11 @@ public record RowRules(
     public interface Generating extends ScalarFunction {
         /** In a document table, the attributes that its expression reads. */
         Set<String> inputs();
+    }
+
+    public RowRules with(Scalar.Call check) {
+        Map<String, Scalar> more = new LinkedHashMap<>(checks);
+        more.put(check.function().toString(), check);
+        return new RowRules(table, primary, packed, uniques, more, fullMatches, generated, columns, rowIds);
     }
 }

@@ -43,6 +43,8 @@ public enum QueryErrorCode {
     DUPLICATE_KEY("23505"),
     FOREIGN_KEY_VIOLATION("23503"),
     CHECK_VIOLATION("23514"),
+    /** A view WITH CHECK OPTION would not show a row that is written through it. */
+    OUTSIDE_OF_VIEW("44000"),
     /** A foreign key depends on what the statement would drop or change. */
     DEPENDENT_OBJECTS("2BP01"),
     SEQUENCE_EXHAUSTED("2200H"),

@@ -48,6 +48,9 @@ public record Arguments(
     /** From so many steps on, a look at the clock costs nothing beside them. */
     public static final int LONG_WORK = 4_096;
 
+    /** The slots from this one on hold the first value of each stage. */
+    public static final int FIRST_STAGE_SLOT = 1 << 30;
+
     /** For what is computed while a plan is made. Long work is refused, and so left to the execution, which can be stopped. */
     public static final Arguments NONE = planning(CandidateSets.NONE);
 
@@ -296,6 +299,13 @@ public record Arguments(
     public AttributeValue get(int slot) {
         if (slot < 0) {
             return batch.get(place(slot));
+        } else if (slot >= FIRST_STAGE_SLOT) {
+            // A forecast asks before the stage has run.
+            return stages.stream()
+                    .skip(slot - FIRST_STAGE_SLOT)
+                    .findFirst()
+                    .map(rows -> new Scalar.Column(0).evaluate(rows.get(0), this))
+                    .orElse(AttributeValue.nullValue());
         }
         AttributeValue value = values.get(slot);
         return value == null ? AttributeValue.nullValue() : value;

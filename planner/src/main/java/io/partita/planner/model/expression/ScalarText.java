@@ -78,6 +78,8 @@ public final class ScalarText {
     private String argument(int slot) {
         if (slot < 0) {
             return names.lookedUp(slot);
+        } else if (slot >= Arguments.FIRST_STAGE_SLOT) {
+            return "(stage " + (slot - Arguments.FIRST_STAGE_SLOT + 1) + ")";
         }
         return arguments == null ? "?" : of(arguments.get(slot));
     }

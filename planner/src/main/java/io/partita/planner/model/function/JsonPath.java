@@ -5,8 +5,11 @@ import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.ValueJson;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,50 @@ final class JsonPath {
     static AttributeValue document(Inputs in) {
         AttributeValue found = find(in);
         return found instanceof MapValue || found instanceof ListValue ? found : AttributeValue.nullValue();
+    }
+
+    /** The values that a path of SQL/JSON reaches in lax mode, where a step to a member passes through an array. */
+    static Stream<AttributeValue> matches(Inputs in) {
+        JsonPath reader = new JsonPath(in.text(1));
+        List<AttributeValue> values = List.of(in.value(0));
+        while (reader.at < reader.path.length()) {
+            values = values.stream().flatMap(reader.laxStep()).toList();
+        }
+        return values.stream();
+    }
+
+    private Function<AttributeValue, Stream<AttributeValue>> laxStep() {
+        if (skips("[*]")) {
+            return JsonPath::unwrapped;
+        } else if (skips(".*")) {
+            return value -> unwrapped(value)
+                    .flatMap(each -> each instanceof MapValue map
+                            ? Jsonb.keys(map).stream().map(map.entries()::get)
+                            : Stream.empty());
+        } else if (skips("[")) {
+            int index = index();
+            expectClosed();
+            return value -> unwrapped(value).skip(index).limit(1);
+        } else if (!skips(".")) {
+            throw malformed();
+        }
+        boolean isQuoted = path.startsWith("\"", at);
+        String name = name();
+        // Filters, methods and operators must not pass for a part of a name.
+        if (!isQuoted && !name.codePoints().allMatch(Character::isUnicodeIdentifierPart)) {
+            throw malformed();
+        }
+        return value -> unwrapped(value).flatMap(each -> Stream.ofNullable(entry(each, name)));
+    }
+
+    private boolean skips(String signs) {
+        boolean areNext = path.startsWith(signs, at);
+        at += areNext ? signs.length() : 0;
+        return areNext;
+    }
+
+    private static Stream<AttributeValue> unwrapped(AttributeValue value) {
+        return value instanceof ListValue list ? list.elements().stream() : Stream.of(value);
     }
 
     private static @Nullable AttributeValue find(Inputs in) {

@@ -62,6 +62,20 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
                             column("word", SqlType.STRING)),
                     // No table is a partition of another.
                     of("PG_PARTITION_ANCESTORS(relation ANY)", in -> Stream.empty(), column("relid", SqlType.BIGINT)),
+                    of(
+                            "PG_AVAILABLE_EXTENSION_VERSIONS()",
+                            in -> Stream.empty(),
+                            column("name", SqlType.STRING),
+                            column("version", SqlType.STRING)),
+                    of(
+                            "PG_OPTIONS_TO_TABLE(options LIST)",
+                            RowFunction::options,
+                            column("option_name", SqlType.STRING),
+                            column("option_value", SqlType.STRING)),
+                    of(
+                            "JSONB_PATH_QUERY(document JSON, path STRING)",
+                            in -> JsonPath.matches(in).map(Jsonb::whole),
+                            column("", SqlType.JSON)),
                     ofList("REGEXP_SPLIT_TO_TABLE", "REGEXP_SPLIT_TO_ARRAY", TEXT),
                     ofList(
                             "REGEXP_MATCHES",
@@ -109,5 +123,13 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
         return Jsonb.keys(object).stream()
                 .map(key -> AttributeValue.of(List.of(
                         AttributeValue.of(key), shown.apply(object.entries().get(key)))));
+    }
+
+    private static Stream<AttributeValue> options(Inputs in) {
+        return in.elements(0).stream()
+                .filter(AttributeValue.StringValue.class::isInstance)
+                .map(option -> ((AttributeValue.StringValue) option).value().split("=", 2))
+                .map(parts -> AttributeValue.of(
+                        Stream.of(parts).map(AttributeValue::of).toList()));
     }
 }

@@ -78,7 +78,9 @@ public enum Meaning {
     /** CREATE TABLE … AS gives its table no key. */
     COPIES_WITHOUT_KEYS(Meaning.NEVER, 2),
     /** PostgreSQL's port refuses the name of a database that does not exist. */
-    NAMED_DATABASES(Meaning.NEVER, 2);
+    NAMED_DATABASES(Meaning.NEVER, 2),
+    /** The catalog has PostgreSQL's types, and the information schema lists the same relations and sequences. */
+    EXACT_CATALOG(Meaning.NEVER, 2);
 
     private static final int NEVER = Integer.MAX_VALUE;
 

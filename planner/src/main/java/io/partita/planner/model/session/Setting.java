@@ -88,9 +88,14 @@ public record Setting(String name, Effect effect, String initial, String descrip
             of("IntervalStyle", Effect.FIXED, "postgres", "the text of intervals")
                     .taking("postgres", "postgres"),
             of("is_superuser", Effect.CONSTANT, "off", "whether the user is exempt from policies"),
+            of("jit", Effect.NONE, "off", "whether queries are compiled"),
             of("lc_collate", Effect.CONSTANT, "C", "the order of text"),
             of("lc_messages", Effect.FIXED, "C", "the language of messages")
                     .taking("(c|posix|en\\w*)(\\..*)?|", "C or an English locale"),
+            of("lc_ctype", Effect.CONSTANT, "C.UTF-8", "the classes of characters"),
+            of("lc_monetary", Effect.FIXED, "C", "the text of money").taking("(c|posix)(\\..*)?|", "C"),
+            of("lc_numeric", Effect.FIXED, "C", "the text of numbers").taking("(c|posix)(\\..*)?|", "C"),
+            of("lc_time", Effect.FIXED, "C", "the text of months and days").taking("(c|posix)(\\..*)?|", "C"),
             of(LOCK_TIMEOUT, Effect.OF_CONNECTION, "30s", "how long a statement waits for a lock")
                     .taking(TimeoutText.FORM, TIMES),
             of("max_identifier_length", Effect.CONSTANT, "255", "the longest name of a table"),
@@ -137,7 +142,6 @@ public record Setting(String name, Effect effect, String initial, String descrip
             "default_with_oids",
             "escape_string_warning",
             "foreign_key_checks",
-            "jit",
             "synchronize_seqscans",
             "maintenance_work_mem",
             "row_security",
@@ -159,7 +163,16 @@ public record Setting(String name, Effect effect, String initial, String descrip
     /** Whether SHOW ALL has it. The others only answer the clients that ask for them by name. */
     public boolean isInShowAll() {
         return effect != Effect.OF_USER
-                && !List.of(IDLE_TIMEOUT, "in_hot_standby", "is_superuser", "lc_messages")
+                && !List.of(
+                                IDLE_TIMEOUT,
+                                "in_hot_standby",
+                                "is_superuser",
+                                "jit",
+                                "lc_ctype",
+                                "lc_messages",
+                                "lc_monetary",
+                                "lc_numeric",
+                                "lc_time")
                         .contains(name);
     }
 

@@ -1,9 +1,11 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.system.CatalogFunction.Call;
@@ -44,6 +46,11 @@ final class CatalogFunctions {
                                 "TO_" + form + "(name STRING) BIGINT",
                                 form.form(),
                                 call -> call.objects().names().find(form, call.text(0))),
+                        // An array that is computed holds the names, since only a single value has a catalog form.
+                        of(
+                                form + "NAMES(objects LIST) LIST",
+                                TEXTS,
+                                call -> names(call, form).toList()),
                         of(
                                 form + "OUT(oid NUMBER) STRING",
                                 call -> call.objects().names().text(form, call.number(0)))));
@@ -94,11 +101,7 @@ final class CatalogFunctions {
                                 .map(found -> " " + found.view().writtenQuery() + ";")),
                 of(
                         "OIDVECTORTYPES(types LIST) STRING",
-                        call -> Spread.elements(call.values().get(0)).stream()
-                                .map(oid -> call.objects()
-                                        .names()
-                                        .text(CatalogForm.REGTYPE, new Call(call.objects(), List.of(oid)).number(0)))
-                                .collect(Collectors.joining(", "))),
+                        call -> names(call, CatalogForm.REGTYPE).collect(Collectors.joining(", "))),
                 of("PG_GET_SERIAL_SEQUENCE(table STRING, column STRING) STRING", CatalogFunctions::serialSequence),
                 of("OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING", call -> switch (call.has(1)
                         ? call.text(1)
@@ -172,6 +175,16 @@ final class CatalogFunctions {
                         "PG_SEQUENCE_LAST_VALUE(sequence ANY) BIGINT",
                         call -> call.relation(PgRelation.OfSequence.class)
                                 .map(found -> RelationViews.lastValue(found.sequence()))),
+                of("PG_INDEXAM_HAS_PROPERTY(method NUMBER, property STRING) BOOLEAN", call -> switch (call.text(1)) {
+                    case "can_order" -> call.number(0) == RelationViews.AccessMethod.BTREE.oid;
+                    case "can_unique", "can_multi_col", "can_include" -> true;
+                    case "can_exclude" -> false;
+                    default -> null;
+                }),
+                of(
+                        "PG_INDEX_COLUMN_HAS_PROPERTY(index ANY, column NUMBER, property STRING) BOOLEAN",
+                        call -> call.relation(PgIndex.class).map(index -> index.has(call.number(1), call.text(2)))),
+                of("PG_IDENTIFY_OBJECT(catalog ANY, object NUMBER, column NUMBER) MAP", CatalogFunctions::identity),
                 of("PG_TABLESPACE_LOCATION(tablespace NUMBER) STRING", call -> ""),
                 // A session sees only its own temporary objects, and scans are not counted.
                 of("PG_IS_OTHER_TEMP_SCHEMA(schema NUMBER) BOOLEAN", call -> false),
@@ -320,5 +333,27 @@ final class CatalogFunctions {
             unit++;
         }
         return Math.round(amount) + " " + SIZE_UNITS.get(unit);
+    }
+
+    /** Only relations are identified. */
+    private static Optional<AttributeValue> identity(Call call) {
+        return call.objects()
+                .find(PgRelation.class, call.number(1))
+                .filter(relation -> call.oid(0, CatalogForm.REGCLASS) == CatalogView.PG_CLASS && call.number(2) == 0)
+                .map(relation -> AttributeValue.of(Map.of(
+                        "type",
+                                AttributeValue.of(Map.of("r", "table", "v", "view", "i", "index", "S", "sequence")
+                                        .get(relation.kind())),
+                        "schema", AttributeValue.of(relation.namespace().text()),
+                        "name", AttributeValue.of(PgText.name(relation.name())),
+                        "identity",
+                                AttributeValue.of(relation.namespace().text() + "." + PgText.name(relation.name())))));
+    }
+
+    private static Stream<@Nullable String> names(Call call, CatalogForm form) {
+        return Spread.elements(call.values().get(0)).stream()
+                .map(object -> Truth.isKnown(object)
+                        ? call.objects().names().text(form, new Call(call.objects(), List.of(object)).oid(0, form))
+                        : null);
     }
 }

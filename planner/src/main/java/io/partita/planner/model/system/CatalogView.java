@@ -8,6 +8,7 @@ import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class CatalogView implements PgRelation {
                 .toList();
         this.columns = slots.stream()
                 .map(slot -> definition.retyped.getOrDefault(slot.column().label(), slot.column()))
+                .map(column -> column.form().isTextOfCatalog() || column.form().equals(ValueForm.OID)
+                        ? column.withForm(ValueForm.NONE)
+                        : column)
                 .toList();
         if (!columns.stream().map(ColumnDescription::label).toList().containsAll(definition.values.keySet())) {
             throw new IllegalStateException(shape.name() + " defines a column that relations.txt lacks");
@@ -97,6 +101,11 @@ public final class CatalogView implements PgRelation {
     /** Its columns, and then the system columns. */
     public List<ColumnDescription> descriptions() {
         return columns;
+    }
+
+    /** The columns without the types that edition 1 keeps. */
+    public List<ColumnDescription> exactDescriptions() {
+        return slots.stream().map(RelationShape.Slot::column).toList();
     }
 
     /** How many of its columns a star stands for. */

@@ -1,11 +1,17 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.StoredNames;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +34,7 @@ final class InformationSchema {
                             CatalogView.keyed(
                                     "columns",
                                     "table_name",
-                                    (objects, only) -> objects.attributes(relations(objects, only))),
+                                    (objects, only) -> objects.attributes(listed(objects, only))),
                             row -> row)
                     .typed(
                             SqlType.BIGINT,
@@ -46,9 +52,22 @@ final class InformationSchema {
                     .with("is_self_referencing", row -> "NO")
                     .with("is_updatable", row -> row.relation() instanceof PgTable ? "YES" : null)
                     .with(
+                            "identity_start",
+                            ofIdentity(sequence -> sequence.limits().first()))
+                    .with(
+                            "identity_minimum",
+                            ofIdentity(sequence -> sequence.limits().min()))
+                    .with(
+                            "identity_maximum",
+                            ofIdentity(sequence -> sequence.limits().max()))
+                    .with(
+                            "identity_cycle",
+                            ofIdentity(sequence -> yesOrNo(sequence.limits().cycles())))
+                    .with("identity_increment", ofIdentity(Sequence::increment))
+                    .with(
                             "identity_generation",
                             row -> Map.of("a", "ALWAYS", "d", "BY DEFAULT").get(row.identity())),
-            CatalogView.of("sequences", SchemaObjects::sequences)
+            CatalogView.of("sequences", InformationSchema::sequences)
                     .qualified("sequence", Sequence::name)
                     .with("data_type", sequence -> "bigint")
                     .with("numeric_precision", sequence -> Long.SIZE)
@@ -68,7 +87,7 @@ final class InformationSchema {
             CatalogView.of("views", objects -> objects.all(PgRelation.OfView.class))
                     .ofRelation(view -> view)
                     .with("view_definition", row -> row.view().writtenQuery())
-                    .with("check_option", row -> "NONE")
+                    .with("check_option", row -> row.view().checksWrites() ? "CASCADED" : "NONE")
                     .with("is_trigger_updatable is_trigger_deletable is_trigger_insertable_into", row -> "NO"),
             CatalogView.of(
                             "view_table_usage",
@@ -107,9 +126,9 @@ final class InformationSchema {
     /** The dialect {@code sql} lists the names without a request for each table, and so also those that the user may not describe. */
     private static Stream<TableRow> tables(SchemaObjects objects, @Nullable AttributeValue only) {
         return objects.isOfPostgresql()
-                ? relations(objects, only).stream()
-                        .map(relation -> new TableRow(
-                                relation.name(), relation instanceof PgRelation.OfView, relation.namespace()))
+                ? listed(objects, only).stream()
+                        .map(relation ->
+                                new TableRow(relation.name(), !(relation instanceof PgTable), relation.namespace()))
                 : Stream.concat(
                         objects.tableNames(only)
                                 .map(name -> new TableRow(StoredNames.shown(name), false, PgNamespace.of(name))),
@@ -119,5 +138,43 @@ final class InformationSchema {
     private static @Nullable String byDefault(SchemaObjects objects, PgAttribute row) {
         String expression = row.column().generated() == null ? row.expression() : null;
         return expression != null && objects.isOfPostgresql() ? PgText.expression(expression, false) : expression;
+    }
+
+    private static boolean isWhole(SchemaObjects objects) {
+        return objects.execution().options().has(Meaning.EXACT_CATALOG);
+    }
+
+    private static List<PgRelation> listed(SchemaObjects objects, @Nullable AttributeValue only) {
+        return Stream.concat(
+                        relations(objects, only).stream(),
+                        SystemCatalog.views().stream()
+                                .filter(view -> isWhole(objects)
+                                        && (only == null || only.equals(AttributeValue.of(view.name())))))
+                .toList();
+    }
+
+    private static Stream<Sequence> sequences(SchemaObjects objects) {
+        if (!isWhole(objects)) {
+            return objects.sequences();
+        }
+        Set<String> ofIdentities = objects.all(PgTable.class)
+                .flatMap(table -> PgAttribute.of(table, table.columns())
+                        .filter(column -> !column.identity().isEmpty())
+                        .map(column -> table.sequence(column.column())))
+                .collect(Collectors.toSet());
+        return objects.sequences().filter(sequence -> !ofIdentities.contains(sequence.name()));
+    }
+
+    private static BiFunction<SchemaObjects, PgAttribute, @Nullable String> ofIdentity(
+            Function<Sequence, Object> property) {
+        return (objects, row) -> row.column().byDefault() instanceof ColumnDefault.Identity identity
+                        && !row.identity().isEmpty()
+                ? objects.sequences()
+                        .filter(sequence -> sequence.name().equalsIgnoreCase(identity.sequence()))
+                        .findFirst()
+                        .map(property)
+                        .map(String::valueOf)
+                        .orElse(null)
+                : null;
     }
 }

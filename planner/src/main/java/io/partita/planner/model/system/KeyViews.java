@@ -3,6 +3,7 @@ package io.partita.planner.model.system;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.type.PostgresqlType;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +22,19 @@ final class KeyViews {
         }
     }
 
+    /** Each type has one operator class for each method, which is its default. */
+    private record OperatorClass(RelationViews.AccessMethod method, PostgresqlType type) {
+        static Stream<OperatorClass> all() {
+            return Stream.of(RelationViews.AccessMethod.values())
+                    .filter(method -> method != RelationViews.AccessMethod.HEAP)
+                    .flatMap(method -> Stream.of(PostgresqlType.values()).map(type -> new OperatorClass(method, type)));
+        }
+
+        long oid() {
+            return new Oids("operator class").next(method.name(), type.name());
+        }
+    }
+
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_index", objects -> objects.all(PgIndex.class))
                     .with("indexrelid", PgIndex::oid)
@@ -32,11 +46,27 @@ final class KeyViews {
                     .with("indimmediate indisvalid indisready indislive", index -> true)
                     .with("indkey", PgIndex::numbers)
                     .with(
-                            "indcollation indclass",
+                            "indcollation",
                             index -> Collections.nCopies(index.parts().size(), 0))
+                    .with(
+                            "indclass",
+                            index -> index.columns().stream()
+                                    .map(column -> new OperatorClass(
+                                                    index.method(),
+                                                    PgType.of(column).base())
+                                            .oid())
+                                    .toList())
                     .with("indoption", PgIndex::options)
                     .with("indexprs", PgIndex::expressions)
                     .with("indpred", PgIndex::condition),
+            CatalogView.of("pg_opclass", objects -> OperatorClass.all())
+                    .with("oid", OperatorClass::oid)
+                    .with("opcmethod", row -> row.method().oid)
+                    .with("opcname", row -> row.type().typeName() + "_ops")
+                    .with("opcnamespace", row -> PgNamespace.PG_CATALOG.oid())
+                    .with("opcowner", row -> Oids.USER)
+                    .with("opcintype", row -> row.type().oid())
+                    .with("opcdefault", row -> true),
             CatalogView.of("pg_indexes", objects -> objects.all(PgIndex.class))
                     .with("schemaname", index -> index.namespace().text())
                     .with("tablename", index -> index.owner().name())

@@ -40,10 +40,14 @@ final class ObjectNames {
                 new QueryException(
                         QueryErrorCode.UNKNOWN_INDEX,
                         "there is no type " + text + "; pg_type lists them, and TO_REGTYPE gives NULL instead");
-            case REGPROC ->
+            case REGPROC, REGPROCEDURE ->
                 new QueryException(
                         QueryErrorCode.UNKNOWN_FUNCTION,
                         "pg_proc has no function " + text + "; SHOW FUNCTIONS lists those of Partita");
+            case REGROLE, REGOPER, REGOPERATOR ->
+                new QueryException(
+                        QueryErrorCode.UNKNOWN_INDEX,
+                        "the catalog has no " + form + " " + text + "; TO_" + form + " gives NULL instead");
             default ->
                 new QueryException(
                         QueryErrorCode.UNKNOWN_INDEX, "there is no schema " + text + "; all tables are in public");
@@ -53,7 +57,18 @@ final class ObjectNames {
     /** The OID of the object that a name means, which may have quotes and a schema. */
     synchronized Optional<Long> find(CatalogForm form, String text) {
         return Optional.ofNullable(found.computeIfAbsent(
-                Map.entry(form, text), key -> search(form, text).orElse(null)));
+                Map.entry(form, text),
+                key -> search(form, text)
+                        .or(() -> form == CatalogForm.REGCLASS ? sequence(text) : Optional.empty())
+                        .orElse(null)));
+    }
+
+    /** PG_GET_SERIAL_SEQUENCE gives a name without quotes, whatever signs it has. */
+    private Optional<Long> sequence(String name) {
+        return objects.all(PgRelation.OfSequence.class)
+                .filter(sequence -> sequence.name().equals(name))
+                .map(PgRelation::oid)
+                .findFirst();
     }
 
     private Optional<Long> search(CatalogForm form, String text) {
@@ -71,8 +86,10 @@ final class ObjectNames {
         }
         Identifier name = parts.get(parts.size() - 1);
         return switch (form) {
+            case REGROLE -> Optional.of(Oids.USER).filter(user -> name.text().equals(objects.user()));
+            case REGOPER, REGOPERATOR -> Optional.empty();
             case REGCLASS -> relation(parts.size() == 1 ? null : parts.get(0).text(), name);
-            case REGPROC -> Optional.ofNullable(TypeViews.ROUTINES.get(name.text()));
+            case REGPROC, REGPROCEDURE -> Optional.ofNullable(TypeViews.ROUTINES.get(name.text()));
             default ->
                 Stream.of(PgNamespace.values())
                         .filter(schema -> schema.text().equals(name.text()))
@@ -130,8 +147,10 @@ final class ObjectNames {
                         .map(relation -> relation instanceof CatalogView view && !view.isOnSearchPath()
                                 ? view.text()
                                 : PgText.name(relation.name()));
+            case REGROLE -> Optional.of(PgText.name(objects.user())).filter(user -> oid == Oids.USER);
+            case REGOPER, REGOPERATOR -> Optional.of(String.valueOf(oid));
             case REGTYPE -> objects.type(oid).map(type -> type.text(-1));
-            case REGPROC ->
+            case REGPROC, REGPROCEDURE ->
                 TypeViews.ROUTINES.entrySet().stream()
                         .filter(routine -> routine.getValue() == oid)
                         .map(Map.Entry::getKey)

@@ -38,7 +38,7 @@ record PgConstraint(
                 .filter(PgIndex::isUnique)
                 .collect(Collectors.groupingBy(index -> index.owner().table().name()));
         for (PgTable table : objects.all(PgTable.class).toList()) {
-            for (PgIndex key : keys.getOrDefault(table.name(), List.of())) {
+            for (PgIndex key : keys.getOrDefault(table.table().name(), List.of())) {
                 if (key.isPrimary() || !key.unique().isIndex()) {
                     all.add(new PgConstraint(
                             oids.next(table.name(), key.name()), key.name(), table, 0, key.unique(), key));

@@ -175,4 +175,22 @@ record PgIndex(
                 + " USING " + method().text() + " " + partList() + (nullsAreEqual() ? " NULLS NOT DISTINCT" : "")
                 + (condition == null ? "" : " WHERE " + PgText.expression(condition, isPretty));
     }
+
+    /** Whether a part, counted from 1, has a property of its order. Null for any other property or part. */
+    @Nullable
+    Boolean has(long number, String property) {
+        if (number < 1 || number > parts.size()) {
+            return null;
+        }
+        String order = owner.notes().order(TableKeys.indexName(name), (int) number - 1);
+        boolean hasNullsFirst = order.equals("DESC") || order.endsWith("FIRST");
+        return switch (property) {
+            case "asc" -> !order.startsWith("DESC");
+            case "desc" -> order.startsWith("DESC");
+            case "nulls_first" -> hasNullsFirst;
+            case "nulls_last" -> !hasNullsFirst;
+            case "orderable" -> isOrdered;
+            default -> null;
+        };
+    }
 }

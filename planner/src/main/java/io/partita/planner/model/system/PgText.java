@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.type.ArrayText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +63,15 @@ final class PgText {
         }
         if (parsed instanceof Expression.PathExpression path && path.steps().isEmpty()) {
             return name(path.root().text());
+        } else if (parsed instanceof Expression.ListLiteral list
+                && list.elements().stream()
+                        .allMatch(each ->
+                                each instanceof Expression.StringLiteral || each instanceof Expression.NumberLiteral)) {
+            return list.elements().stream()
+                    .map(each -> each instanceof Expression.StringLiteral text
+                            ? ArrayText.element(text.value()).replace("'", "''")
+                            : StatementFormatter.format(each))
+                    .collect(Collectors.joining(",", "'{", "}'"));
         } else if (parsed instanceof Expression.FunctionCall call
                 && call.name().text().equalsIgnoreCase(RuleText.DIALECT_SWITCH)
                 && call.arguments().size() == 1) {

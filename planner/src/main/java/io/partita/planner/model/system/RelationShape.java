@@ -76,7 +76,14 @@ record RelationShape(String name, long oid, List<Slot> slots, List<Slot> ownSlot
         return type.startsWith("_")
                 ? new ColumnDescription(label, SqlType.LIST, null, null)
                         .withForm(ValueForm.NONE.array(type(type.substring(1))))
-                : new ColumnDescription(label, type(type), null, null);
+                : new ColumnDescription(label, type(type), null, null)
+                        .withForm(
+                                switch (type) {
+                                    case "name" -> ValueForm.NAME;
+                                    case "char" -> ValueForm.LETTER;
+                                    case "oid" -> ValueForm.OID;
+                                    default -> ValueForm.NONE;
+                                });
     }
 
     private static SqlType type(String name) {

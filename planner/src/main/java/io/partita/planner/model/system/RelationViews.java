@@ -29,7 +29,7 @@ final class RelationViews {
         GIN(2742),
         SPGIST(4000);
 
-        private final long oid;
+        final long oid;
 
         AccessMethod(long oid) {
             this.oid = oid;

@@ -44,6 +44,7 @@ final class SchemaObjects {
     private @Nullable Map<Long, PgConstraint> constraints;
     private @Nullable List<PgType> types;
     private @Nullable List<String> databases;
+    private @Nullable List<Sequence> sequences;
     private boolean mayList = true;
     private final Map<ActivityRequest.Step, List<StoredMap>> activity = new EnumMap<>(ActivityRequest.Step.class);
 
@@ -198,8 +199,11 @@ final class SchemaObjects {
         return databases.stream();
     }
 
-    Stream<Sequence> sequences() {
-        return allowed(() -> catalog.sequences().all()).stream().flatMap(List::stream);
+    synchronized Stream<Sequence> sequences() {
+        if (sequences == null) {
+            sequences = allowed(() -> catalog.sequences().all()).orElse(List.of());
+        }
+        return sequences.stream();
     }
 
     /** The columns of relations, with the sampled attributes that the dialect can name. */

@@ -7,6 +7,10 @@ public enum CatalogForm {
     REGTYPE,
     REGPROC,
     REGNAMESPACE,
+    REGROLE,
+    REGPROCEDURE,
+    REGOPER,
+    REGOPERATOR,
     /** An array whose subscripts begin at 0, shown as numbers between spaces. */
     VECTOR;
 

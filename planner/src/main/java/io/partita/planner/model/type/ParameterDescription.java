@@ -10,10 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param spreads whether a list bound to it stands for its elements, as in {@code IN (?)}
  * @param operator the operator because of which NULL may not be bound to it, or null if it may
  * @param keepsText whether JSON text must reach the statement as text, because the statement restores its sets and binaries
+ * @param suggested the name of the type that PostgreSQL would infer, where the statement takes others too
  */
 public record ParameterDescription(
         SqlType type,
         @Nullable String attribute,
         boolean spreads,
         @Nullable String operator,
-        boolean keepsText) {}
+        boolean keepsText,
+        @Nullable String suggested) {}

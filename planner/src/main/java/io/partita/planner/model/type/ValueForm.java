@@ -27,6 +27,14 @@ public record ValueForm(
     public static final ValueForm REAL = new ValueForm(SqlType.DOUBLE, Float.BYTES);
     public static final ValueForm DOUBLE = new ValueForm(SqlType.DOUBLE, 0);
 
+    /** A name in the catalog. Clients read an array of names in another way than one of texts. */
+    public static final ValueForm NAME = new ValueForm(SqlType.ANY, 64);
+
+    /** A code of one letter in the catalog, whose type is {@code "char"}. */
+    public static final ValueForm LETTER = new ValueForm(SqlType.ANY, 1);
+
+    public static final ValueForm OID = new ValueForm(SqlType.BIGINT, Integer.BYTES);
+
     /** No stored number has more digits after its point. */
     private static final int LARGEST_SCALE = 130;
 
@@ -57,7 +65,9 @@ public record ValueForm(
     public ValueForm ofElement() {
         return element == null
                 ? NONE
-                : type == SqlType.ANY && enumType == null ? of(element) : new ValueForm(type, size, enumType, null);
+                : type == SqlType.ANY && enumType == null && size == 0
+                        ? of(element)
+                        : new ValueForm(type, size, enumType, null);
     }
 
     public static ValueForm decimal(int scale) {
@@ -100,6 +110,10 @@ public record ValueForm(
         return bits < Integer.SIZE ? INTEGER : bits < Long.SIZE ? BIGINT : decimal(number.scale());
     }
 
+    public boolean isTextOfCatalog() {
+        return equals(NAME) || equals(LETTER);
+    }
+
     public boolean isWhole() {
         return type == SqlType.INTEGER || type == SqlType.BIGINT;
     }
@@ -126,7 +140,7 @@ public record ValueForm(
         } else if (isFloating() || other.isFloating()) {
             return equals(DOUBLE) || other.equals(DOUBLE) ? DOUBLE : REAL;
         }
-        return type == SqlType.STRING || other.type == SqlType.STRING
+        return type == SqlType.STRING || other.type == SqlType.STRING || isTextOfCatalog() || other.isTextOfCatalog()
                 ? NONE
                 : decimal(Math.max(scale(), other.scale()));
     }

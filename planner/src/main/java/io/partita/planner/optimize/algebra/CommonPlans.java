@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.calcite.rel.RelNode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The common tables of one plan. Each is either planned within the query that uses it, where that query's conditions
@@ -70,12 +71,21 @@ final class CommonPlans {
         return new PlannedRel(planner.relations(), latest.get(rows.table()), rows.width(), STEP_ROWS);
     }
 
+    /** A recursion that reads the outer row runs again for each such row. */
+    RelNode correlated(BoundRelation.Recursive recursive, OuterQuery outer) {
+        if (outer.values() == null) {
+            throw new QueryException(QueryErrorCode.NOT_SUPPORTED_YET, "a recursion reads the row around it");
+        }
+        Converted rows = recursion(recursive, outer);
+        return new PlannedRel(planner.relations(), rows.node(), recursive.width(), rows.rows());
+    }
+
     private SharedTable plan(BoundRelation.CommonUse common) {
         int latestBefore = latestUses;
         RowNode.CommonUse node =
                 new RowNode.CommonUse(planner.nextNumber(), common.table().name(), common.columns());
         Converted rows = common.query() instanceof BoundRelation.Recursive recursive
-                ? recursion(recursive)
+                ? recursion(recursive, null)
                 : planner.convert(common.query(), null, false);
         if (latestUses > latestBefore) {
             throw new QueryException(
@@ -87,14 +97,14 @@ final class CommonPlans {
         return new SharedTable(node, rows.rows());
     }
 
-    private Converted recursion(BoundRelation.Recursive recursive) {
+    private Converted recursion(BoundRelation.Recursive recursive, @Nullable OuterQuery outer) {
         RowNode.CommonUse node = new RowNode.CommonUse(
                 planner.nextNumber(),
                 recursive.latest().table().name(),
                 recursive.latest().columns());
         latest.put(recursive.latest().table(), node);
-        Converted seed = planner.convert(recursive.seed(), null, false);
-        Converted step = planner.convert(recursive.step(), null, true);
+        Converted seed = planner.convert(recursive.seed(), outer, false);
+        Converted step = planner.convert(recursive.step(), outer, true);
         latestUses--;
         return new Converted(
                 new RowNode.Recursion(node, recursive.all(), seed.node(), step.node()),

@@ -15,6 +15,7 @@ import io.partita.planner.optimize.algebra.node.Types;
 import io.partita.planner.optimize.path.ItemSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.rel.RelCollation;
@@ -69,6 +70,8 @@ final class RelationTree {
             return new PlannedRel(cluster, planned.node(), planned.width(), planned.rows());
         } else if (relation instanceof BoundRelation.CommonUse common) {
             return planner.commonPlans().use(common);
+        } else if (relation instanceof BoundRelation.Recursive recursive) {
+            return planner.commonPlans().correlated(recursive, Objects.requireNonNull(outer));
         } else if (relation instanceof BoundRelation.Latest latest) {
             return planner.commonPlans().use(latest);
         } else if (relation instanceof BoundRelation.Combined combined) {

@@ -50,4 +50,8 @@ public final class PlanExplanation {
     public String json() {
         return OutlineJson.of(outline);
     }
+
+    public String xml() {
+        return OutlineXml.of(outline);
+    }
 }

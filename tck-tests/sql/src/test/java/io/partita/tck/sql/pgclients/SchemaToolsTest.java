@@ -195,7 +195,7 @@ class SchemaToolsTest {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 Files.readString(file)
-                        .replaceAll("(?s)SELECT .*?active", "")
+                        .replaceAll("(?s)SELECT .*?active;?", "")
                         .lines()
                         .map(String::strip)
                         .forEach(lines::add);

@@ -88,7 +88,7 @@ function close(name) {
   return query && send("close", query).catch(() => null);
 }
 
-/** A connection that stays open between statements. @param {"sql" | "edit" | "partiql" | "model"} kind */
+/** A connection that stays open between statements. @param {"sql" | "edit" | "partiql" | "model" | `dialect:${string}`} kind */
 export async function openSession(kind) {
   const session = crypto.randomUUID();
   await post("open", { session, kind });

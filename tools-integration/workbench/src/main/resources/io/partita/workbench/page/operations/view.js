@@ -5,6 +5,8 @@ import { figure, grid } from "../common/grid.js";
 import { backups } from "./backups.js";
 import { HeatMap } from "./heat.js";
 import { nodes } from "./nodes.js";
+import { sessions } from "./sessions.js";
+import { statements } from "./statements.js";
 
 const PAUSE = 3000;
 const HOT_KEYS = 10;
@@ -104,6 +106,8 @@ function section(title, read) {
 export function operationsView() {
   const heat = new HeatMap();
   const sections = [
+    section("Sessions", () => sessions(refresh)),
+    section("Statements", statements),
     section("Partitions over time", () => partitions(heat)),
     section("Hot keys", hotKeys),
     section("Capacity", capacity),
