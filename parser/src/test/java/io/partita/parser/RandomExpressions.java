@@ -339,8 +339,10 @@ final class RandomExpressions {
     }
 
     SortItem sortItem(int depth) {
+        Expression key = expression(depth);
+        // The parser makes several items of a row.
         return new SortItem(
-                expression(depth),
+                key instanceof Expression.RowValue ? new Expression.NullLiteral(NONE) : key,
                 dice.pick(SortItem.Direction.values()),
                 dice.maybe(40, () -> dice.pick(SortItem.NullOrder.values())),
                 NONE);

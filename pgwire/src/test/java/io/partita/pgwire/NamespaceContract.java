@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -188,6 +190,42 @@ abstract class NamespaceContract {
         }
         assertThat(run(one, "DROP TABLE " + table, "ALTER TABLE stock RENAME TO " + table, LISTING))
                 .isEqualTo("#0 #0 " + name);
+    }
+
+    @Test
+    void aDateIsSubtractedAsAParameter() throws SQLException {
+        try (PreparedStatement days = one.prepareStatement("SELECT DATE '2024-03-31' - ?")) {
+            days.setObject(1, LocalDate.of(2024, 3, 1));
+            try (ResultSet row = days.executeQuery()) {
+                assertThat(row.next()).isTrue();
+                assertThat(row.getInt(1)).isEqualTo(30);
+            }
+        }
+    }
+
+    @Test
+    void aTableOfTheOpenTransactionIsDescribedAsDeclared() throws SQLException {
+        run(one, "BEGIN", "CREATE TABLE tokens (id UUID)");
+        try (PreparedStatement select = one.prepareStatement("SELECT id FROM tokens")) {
+            assertThat(select.getMetaData().getColumnTypeName(1)).isEqualTo("uuid");
+        }
+        run(one, "ROLLBACK");
+    }
+
+    @Test
+    void theCatalogHasWhatToolsCompare() {
+        run(
+                one,
+                "CREATE TABLE posts (id INT GENERATED ALWAYS AS IDENTITY (START 3), tags TEXT[] DEFAULT '{a}')",
+                "CREATE INDEX latest ON posts (id DESC)");
+        assertThat(run(
+                        one,
+                        "SELECT COALESCE(identity_start, split_part(column_default, ':', 1)) FROM information_schema.columns WHERE table_name = 'posts' ORDER BY ordinal_position",
+                        "SELECT count(*) FROM information_schema.sequences",
+                        "SELECT opcname, pg_index_column_has_property(indexrelid, 1, 'desc')::int FROM pg_index JOIN pg_opclass c ON c.oid = indclass[0] WHERE indexrelid = 'latest'::regclass",
+                        "SELECT (pg_identify_object('pg_class'::regclass, oid, 0)).identity FROM pg_class WHERE relname = 'posts' AND age(xmin) >= 0",
+                        "SELECT option_value FROM pg_options_to_table(ARRAY['a=b'])"))
+                .isEqualTo("3/'{a}' 0 int4_ops,1 public.posts b");
     }
 
     @Test

@@ -194,6 +194,18 @@ abstract class PgjdbcContract {
     }
 
     @Test
+    void infersTheTypesOfParametersBesideComputedValues() throws SQLException {
+        ParameterMetaData parameters = bound(
+                        "SELECT COALESCE(?, id), NULLIF(id, ?) FROM notes WHERE id = ANY (?::int[]) AND id = ANY (?::oid[]) AND id + 1 > ? AND ? AND ?::uuid IS NULL AND CURRENT_DATE > ?")
+                .getParameterMetaData();
+        List<String> types = new ArrayList<>();
+        for (int i = 1; i <= parameters.getParameterCount(); i++) {
+            types.add(parameters.getParameterTypeName(i));
+        }
+        assertThat(types).containsExactly("int4", "int4", "_int4", "_oid", "int4", "bool", "uuid", "date");
+    }
+
+    @Test
     void describesColumnsAndParametersBeforeExecution() throws SQLException {
         PreparedStatement select = bound(
                 "SELECT id + 1, body, price, COUNT(*) OVER () FROM notes WHERE id = ? AND price > ? AND id = ANY (?) AND ?::date > CURRENT_DATE LIMIT ?");

@@ -113,6 +113,11 @@ class SqlErrorsTest {
                     LOCK_NOT_AVAILABLE,
                     NOTHING_DRAWN,
                     WRONG_STATE,
+                    OUTSIDE_OF_VIEW,
+                    TERMINATED,
+                    IDLE_TRANSACTION,
+                    UNKNOWN_DATABASE,
+                    OBJECT_IN_USE,
                     DEPENDENT_OBJECTS,
                     NOT_SUPPORTED,
                     CANCELLED -> SQLNonTransientException.class;
@@ -124,7 +129,7 @@ class SqlErrorsTest {
     @ParameterizedTest
     @EnumSource(
             value = QueryErrorCode.class,
-            names = {"STORE", "SESSION_CLOSED", "TIMED_OUT", "OUTCOME_UNKNOWN"},
+            names = {"STORE", "TERMINATED", "SESSION_CLOSED", "TIMED_OUT", "OUTCOME_UNKNOWN"},
             mode = EnumSource.Mode.EXCLUDE)
     void noRefusalOfAStatementCostsAPoolItsConnection(QueryErrorCode code) {
         SQLException told = SqlErrors.of(new QueryException(code, "refused"));

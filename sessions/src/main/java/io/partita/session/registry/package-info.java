@@ -1,4 +1,4 @@
-/** What the sessions of a process do, which locks they have, and what their statements have cost. */
+/** What the sessions of a process do, which locks they have, and what their statements have cost. Start at {@link io.partita.session.registry.SessionRegistry}. */
 @NullMarked
 package io.partita.session.registry;
 

@@ -85,8 +85,6 @@ public final class PostgresqlLabels {
         Identifier name = call.name();
         if (name.text().equals("AT_TIME_ZONE")) {
             return Optional.of("timezone");
-        } else if (name.text().equals("SUBSCRIPT") && !call.arguments().isEmpty()) {
-            return name(call.arguments().get(0));
         }
         boolean isOperator = !call.arguments().isEmpty()
                 && call.arguments().get(0).position().offset()

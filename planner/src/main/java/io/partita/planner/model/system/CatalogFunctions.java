@@ -68,6 +68,9 @@ final class CatalogFunctions {
                                 CatalogForm.REGTYPE.form(),
                                 call -> call.oid(0, CatalogForm.REGTYPE)),
                         of("PARSE_IDENT(name STRING) LIST", TEXTS, CatalogFunctions::nameParts),
+                        of(
+                                "NAMECONCATOID(name STRING, oid NUMBER) STRING",
+                                call -> call.text(0) + "_" + call.number(1)),
                         of("PG_SIZE_PRETTY(bytes NUMBER) STRING", call -> size(call.number(0))),
                         of(
                                 "PG_ENCODING_TO_CHAR(encoding NUMBER) STRING",
