@@ -342,7 +342,7 @@ final class RandomExpressions {
         Expression key = expression(depth);
         // The parser makes several items of a row.
         return new SortItem(
-                key instanceof Expression.RowValue ? new Expression.NullLiteral(NONE) : key,
+                key instanceof Expression.RowValue ? new Expression.Not(key, NONE) : key,
                 dice.pick(SortItem.Direction.values()),
                 dice.maybe(40, () -> dice.pick(SortItem.NullOrder.values())),
                 NONE);

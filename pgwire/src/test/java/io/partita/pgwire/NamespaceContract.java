@@ -224,8 +224,16 @@ abstract class NamespaceContract {
                         "SELECT count(*) FROM information_schema.sequences",
                         "SELECT opcname, pg_index_column_has_property(indexrelid, 1, 'desc')::int FROM pg_index JOIN pg_opclass c ON c.oid = indclass[0] WHERE indexrelid = 'latest'::regclass",
                         "SELECT (pg_identify_object('pg_class'::regclass, oid, 0)).identity FROM pg_class WHERE relname = 'posts' AND age(xmin) >= 0",
+                        "SELECT deptype FROM pg_depend WHERE objid = 'stock_pkey'::regclass AND NOT '0'",
                         "SELECT option_value FROM pg_options_to_table(ARRAY['a=b'])"))
-                .isEqualTo("3/'{a}' 0 int4_ops,1 public.posts b");
+                .isEqualTo("3/'{a}' 0 int4_ops,1 public.posts i b");
+    }
+
+    @Test
+    void aSubqueryOfLimitWritesNothing() {
+        assertThat(run(one, "BEGIN READ ONLY", "SELECT n FROM stock ORDER BY id LIMIT (SELECT 1)", "COMMIT"))
+                .isEqualTo("#0 5 #0");
+        assertThat(run(one, "EXPLAIN (ANALYZE, FORMAT XML) SELECT 1")).contains("<Node-Type>");
     }
 
     @Test

@@ -412,7 +412,7 @@ public final class PreparedQuery {
 
     private static boolean writesRows(Plan plan) {
         return plan instanceof Plan.Writing
-                || plan instanceof Plan.Staged
+                || (plan instanceof Plan.Staged staged && !staged.onlyReads())
                 || plan instanceof Plan.Bulk
                 || (plan instanceof Plan.CreatingTable creating && creating.filling() != null)
                 || (plan instanceof Plan.Explaining explaining

@@ -15,6 +15,8 @@ public enum StatementEffect {
     public static StatementEffect of(Plan plan) {
         if (plan instanceof Plan.Reading reading) {
             return reading.accesses().followsChanges() ? FOLLOWS : READS;
+        } else if (plan instanceof Plan.Staged staged && staged.onlyReads()) {
+            return of(staged.main());
         } else if (plan instanceof Plan.Explaining explaining) {
             return explaining.analyze() ? of(explaining.plan()) : READS;
         } else if (plan instanceof Plan.Showing || plan instanceof Plan.Describing) {

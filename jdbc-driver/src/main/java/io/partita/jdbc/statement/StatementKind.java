@@ -54,7 +54,7 @@ public enum StatementKind {
         } else if (plan instanceof Plan.BulkWriting bulk) {
             return bulk.isDryRun() ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Staged staged) {
-            return of(staged.main()).returnsRows ? RETURNING : WRITING;
+            return staged.onlyReads() ? of(staged.main()) : of(staged.main()).returnsRows ? RETURNING : WRITING;
         } else if (plan instanceof Plan.Writing writing) {
             return writing.write().returned() == null ? WRITING : RETURNING;
         }

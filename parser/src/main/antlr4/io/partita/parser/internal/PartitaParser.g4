@@ -48,7 +48,7 @@ dataStatement
     ;
 
 explain
-    : EXPLAIN ANALYZE? (LPAREN FORMAT (TEXT | JSON | IDENTIFIER) RPAREN)? dataStatement
+    : EXPLAIN ANALYZE? (LPAREN (ANALYZE | (ANALYZE COMMA)? FORMAT (TEXT | JSON | IDENTIFIER) (COMMA ANALYZE)?) RPAREN)? dataStatement
     ;
 
 // ---- queries ----

@@ -152,7 +152,7 @@ final class StatementBuilder {
             throw source.failure(context.IDENTIFIER().getSymbol(), "the format of a plan is TEXT, JSON or XML");
         }
         return new Explain(
-                context.ANALYZE() != null,
+                !context.ANALYZE().isEmpty(),
                 context.JSON() != null
                         ? ExplainFormat.JSON
                         : context.IDENTIFIER() != null ? ExplainFormat.XML : ExplainFormat.TEXT,

@@ -77,6 +77,9 @@ public final class ErrorResponse {
                 break;
             }
         }
+        if (state.equals("23502")) {
+            error.fields.merge('M', " (violates not-null constraint)", String::concat);
+        }
         return error;
     }
 

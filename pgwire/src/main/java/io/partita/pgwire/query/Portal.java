@@ -217,7 +217,10 @@ final class Portal {
     /** Opens the query of this DECLARE as a portal of its own. */
     void declare(String name, boolean isHeld) throws SQLException {
         PreparedQuery query = statement.query();
-        if (query == null || !(query.lastPlan() instanceof Plan.Reading || query.lastPlan() instanceof Plan.Locking)) {
+        if (query == null
+                || !(query.lastPlan() instanceof Plan.Reading
+                        || query.lastPlan() instanceof Plan.Locking
+                        || (query.lastPlan() instanceof Plan.Staged staged && staged.onlyReads()))) {
             throw WireError.SYNTAX.of("a cursor needs a query that writes nothing");
         }
         Portal cursor = new Portal(session, statement, parameters, FormatCodes.TEXT, ownBytes);

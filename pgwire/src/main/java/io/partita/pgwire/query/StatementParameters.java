@@ -162,8 +162,10 @@ final class StatementParameters {
                         "the type " + foreignOids.get(index) + " has no binary format here; send it as text");
             }
             // The statement knows more of the elements of an undeclared array, and also takes JSON for a list.
-            boolean staysText =
-                    !isBinary && !declared.get(index) && (types.get(index).isArray() || isSuggested(index));
+            boolean staysText = !isBinary
+                    && !declared.get(index)
+                    && (types.get(index).isArray()
+                            || (isSuggested(index) && types.get(index).sqlType() != SqlType.BOOLEAN));
             AttributeValue value = values.read(bytes, staysText ? WireType.TEXT : types.get(index), isBinary);
             if (isRounded(index, value)) {
                 throw WireError.BAD_TEXT.of("a number with a fraction is no value of the type "

@@ -86,7 +86,10 @@ public final class StatementBinder {
             return new BoundStatement.Inserting(
                     main, plan -> new Plan.AdvisoryLocking((Plan.Reading) plan, isOfTransaction, takesLocks));
         }
-        return first.isEmpty() ? main : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
+        // COPY runs its query as a statement of its own.
+        return first.isEmpty() || statement instanceof Statement.CopyTo
+                ? main
+                : new BoundStatement.Inserting(main, plan -> new Plan.Staged(first, plan));
     }
 
     private BoundStatement main(Statement statement) {

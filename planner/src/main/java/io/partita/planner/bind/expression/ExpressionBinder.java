@@ -180,7 +180,8 @@ public final class ExpressionBinder {
 
     /** Binds an expression that stands where a truth value is expected, as in WHERE. */
     public Scalar condition(Expression expression) {
-        Scalar value = bind(expression);
+        Scalar value =
+                bind(binding.has(Meaning.STRICT_TYPES) ? QuotedValues.read(expression, SqlType.BOOLEAN) : expression);
         binding.parameters().suggest(value, PostgresqlType.BOOL.typeName());
         return coercion.truth(expression, value);
     }
@@ -218,6 +219,8 @@ public final class ExpressionBinder {
             return longSum(call.arguments());
         } else if (expression instanceof Expression.FunctionCall call && NestedForm.of(call) != null) {
             return new NestedBinder(this, scope).bind(NestedForm.of(call), call);
+        } else if (RowPredicates.row(expression) != null) {
+            throw refused(RowPredicates.row(expression));
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
             return new RowText(this, scope).bind(call.arguments().get(0));
         } else if (expression instanceof Expression.FunctionCall call) {

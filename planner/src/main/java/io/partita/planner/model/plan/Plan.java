@@ -236,6 +236,10 @@ public sealed interface Plan {
             stages = List.copyOf(stages);
         }
 
+        public boolean onlyReads() {
+            return parts().stream().allMatch(Reading.class::isInstance);
+        }
+
         /** The plans in the order in which they run. */
         public List<Plan> parts() {
             return Stream.concat(stages.stream().map(Stage::plan), Stream.of(main))

@@ -44,7 +44,7 @@ final class RelationViews {
 
     private record Remark(long oid, long catalog, int column, String text) {}
 
-    private record OwnedSequence(long oid, PgTable table, Column column) {}
+    private record Dependency(long catalog, long oid, long neededCatalog, long needed, int column, String kind) {}
 
     private static final int PAGE_BYTES = 8192;
 
@@ -131,19 +131,15 @@ final class RelationViews {
                     .with("seqmin", row -> row.sequence().limits().min())
                     .with("seqcache", row -> 1)
                     .with("seqcycle", row -> row.sequence().limits().cycles()),
-            CatalogView.of("pg_depend", RelationViews::ownedSequences)
-                    .with("classid refclassid", row -> CatalogView.PG_CLASS)
-                    .with("objid", OwnedSequence::oid)
-                    .with("objsubid", row -> 0)
-                    .with("refobjid", row -> row.table().oid())
-                    .with("refobjsubid", row -> row.table().number(row.column().name()))
-                    .with(
-                            "deptype",
-                            row -> new PgAttribute(row.table(), 0, row.column())
-                                            .identity()
-                                            .isEmpty()
-                                    ? "a"
-                                    : "i"),
+            CatalogView.of(
+                            "pg_depend",
+                            objects -> Stream.concat(ownedSequences(objects), indexesOfConstraints(objects)))
+                    .with("classid", Dependency::catalog)
+                    .with("objid", Dependency::oid)
+                    .with("refclassid", Dependency::neededCatalog)
+                    .with("refobjid", Dependency::needed)
+                    .with("refobjsubid", Dependency::column)
+                    .with("deptype", Dependency::kind),
             CatalogView.of("pg_tables", objects -> objects.all(PgTable.class))
                     .with("schemaname", table -> table.namespace().text())
                     .with("tablename", PgTable::name)
@@ -217,14 +213,40 @@ final class RelationViews {
                                 new Remark(constraint.oid(), CatalogView.PG_CONSTRAINT, 0, constraint.comment())));
     }
 
-    private static Stream<OwnedSequence> ownedSequences(SchemaObjects objects) {
+    private static Stream<Dependency> ownedSequences(SchemaObjects objects) {
         Map<String, Long> oids =
                 objects.all(PgRelation.OfSequence.class).collect(Collectors.toMap(PgRelation::name, PgRelation::oid));
         return objects.all(PgTable.class)
                 .flatMap(table -> table.columns().stream()
                         .flatMap(column -> Optional.ofNullable(table.sequence(column))
                                 .map(oids::get)
-                                .map(oid -> new OwnedSequence(oid, table, column))
+                                .map(oid -> new Dependency(
+                                        CatalogView.PG_CLASS,
+                                        oid,
+                                        CatalogView.PG_CLASS,
+                                        table.oid(),
+                                        table.number(column.name()),
+                                        new PgAttribute(table, 0, column)
+                                                        .identity()
+                                                        .isEmpty()
+                                                ? "a"
+                                                : "i"))
                                 .stream()));
+    }
+
+    /** A foreign key needs the index of its parent, and the index of any other key belongs to its constraint. */
+    private static Stream<Dependency> indexesOfConstraints(SchemaObjects objects) {
+        return objects.constraints().values().stream()
+                .filter(key -> key.index() != null)
+                .map(key -> key.foreignKey().isPresent()
+                        ? new Dependency(
+                                CatalogView.PG_CONSTRAINT,
+                                key.oid(),
+                                CatalogView.PG_CLASS,
+                                key.index().oid(),
+                                0,
+                                "n")
+                        : new Dependency(
+                                CatalogView.PG_CLASS, key.index().oid(), CatalogView.PG_CONSTRAINT, key.oid(), 0, "i"));
     }
 }
