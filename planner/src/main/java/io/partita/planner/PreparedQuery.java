@@ -149,7 +149,7 @@ public final class PreparedQuery {
 
     /** The text without its values, by which the registry counts the statement. */
     public String maskedText() {
-        return compiled.maskedText();
+        return compiled.maskedText().ofShape(text);
     }
 
     public Source source() {

@@ -1,12 +1,12 @@
 package io.partita.jdbc.metadata;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Ordering;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.catalog.View;

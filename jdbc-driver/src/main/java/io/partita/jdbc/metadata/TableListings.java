@@ -2,20 +2,18 @@ package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
-import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableSamples;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -27,7 +25,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -301,10 +298,7 @@ public final class TableListings {
     /** The table of exactly this name; it may be dropped between its listing and its description. */
     private Optional<SqlTable> find(@Nullable String name) {
         try {
-            return name == null
-                    ? Optional.empty()
-                    : Optional.of(catalog.table(Objects.requireNonNullElse(
-                            catalog.temporaryTable(new Identifier(name, true, Position.NONE)), StoredNames.of(name))));
+            return name == null ? Optional.empty() : Optional.of(catalog.table(catalog.storedName(name)));
         } catch (QueryException refused) {
             if (refused.code() == QueryErrorCode.UNKNOWN_TABLE) {
                 return Optional.empty();

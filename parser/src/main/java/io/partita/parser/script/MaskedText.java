@@ -1,12 +1,23 @@
 package io.partita.parser.script;
 
 import io.partita.parser.internal.TokenCursor;
+import org.jspecify.annotations.Nullable;
 
 /** The text of a statement without its values and comments, which may stand in a log. Statements that differ only in literals have the same one. */
 public final class MaskedText {
     private static final int MOST_CHARACTERS = 2_000;
 
-    private MaskedText() {}
+    private volatile @Nullable String kept;
+
+    /** Masks the first statement that is given. Later ones must differ from it only in their literals. */
+    public String ofShape(String statement) {
+        String masked = kept;
+        if (masked == null) {
+            masked = of(statement);
+            kept = masked;
+        }
+        return masked;
+    }
 
     /** Replaces each literal and parameter by {@code $1}, {@code $2} and so on, and cuts a long text. */
     public static String of(String statement) {

@@ -1,6 +1,7 @@
 package io.partita.pgwire.signin;
 
 import io.partita.engine.api.endpoint.Secret;
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.api.session.SessionService;
@@ -70,7 +71,8 @@ public final class ServerEntrance implements Entrance {
         authenticated.run();
         SessionService.User user = holder.user();
         CurrentUser.set(user);
-        ConnectionSettings own = host.hasDatabase(settings.prefix(), login.database())
+        ConnectionSettings own = settings.text(ConnectionProperty.DATABASE).equals(Databases.DEFAULT)
+                        && host.hasDatabase(settings.prefix(), login.database())
                 ? settings.with(ConnectionProperty.DATABASE, login.database())
                 : settings;
         UserWorkspace workspace = sessions().admit(session, user, own.prefix());

@@ -1,6 +1,7 @@
 package io.partita.planner.bind;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement;
@@ -22,7 +23,6 @@ import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;

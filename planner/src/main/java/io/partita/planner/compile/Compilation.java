@@ -177,7 +177,7 @@ final class Compilation {
         Plan plan = plan(bound, estimator, taken);
         List<Integer> slots = literals instanceof LiftedLiterals lifted ? lifted.slots() : null;
         return new CompiledStatement(
-                MaskedText.of(text),
+                new MaskedText(),
                 plan,
                 parameters.descriptions(),
                 List.of(),

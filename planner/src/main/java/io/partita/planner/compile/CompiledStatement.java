@@ -1,6 +1,7 @@
 package io.partita.planner.compile;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.parser.script.MaskedText;
 import io.partita.planner.model.catalog.UsedDefinitions;
 import io.partita.planner.model.names.SampleDependency;
 import io.partita.planner.model.plan.Plan;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param variants null if the plan is the best one for all values, data and users
  */
 public record CompiledStatement(
-        String maskedText,
+        MaskedText maskedText,
         Plan plan,
         List<ParameterDescription> parameters,
         List<AttributeValue> literals,

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.parser.syntax.Alteration;
@@ -11,7 +12,6 @@ import io.partita.parser.syntax.Statement;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.PendingChange.Follower;

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.definition;
 
 import io.partita.engine.api.capacity.Dimension;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -15,7 +16,6 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.NameCase;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -287,7 +287,8 @@ final class TableAlteration {
     private void rename(Identifier name) {
         String former = draft.name;
         String keyName = draft.keyName();
-        draft.name = StoredNames.renamed(draft.name, name);
+        draft.name =
+                StoredNames.renamed(draft.name, (StoredNames.isTemporary(draft.name) ? name.folded() : name).text());
         draft.constraints.replaceAll(each ->
                 each instanceof TableConstraint.ForeignKey key && key.parent().equals(former)
                         ? key.to(draft.name, key.referenced())

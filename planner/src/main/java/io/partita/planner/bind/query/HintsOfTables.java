@@ -1,5 +1,6 @@
 package io.partita.planner.bind.query;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Query;
@@ -9,7 +10,6 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.table.HintBinder;
 import io.partita.planner.bind.table.SegmentHint;
 import io.partita.planner.bind.table.TableScope;
-import io.partita.planner.model.catalog.StoredNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.partita.planner.bind.table;
 
 import io.partita.engine.api.gate.ForeignTimes;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Hint;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.plan.AccessHints;

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.table;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Expression.PathStep;
@@ -15,7 +16,6 @@ import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.StatementNames;
@@ -89,6 +89,7 @@ public final class TableScope implements Scope {
     public boolean isTable(Identifier name) {
         String own = alias != null ? alias.text() : view != null ? view.view() : StoredNames.shown(table.name());
         return name.text().equals(own)
+                || (alias == null && view == null && name.text().equals(table.name()))
                 || (!name.quoted()
                         && (alias == null || !alias.quoted())
                         && name.text().equalsIgnoreCase(own));

@@ -1,6 +1,7 @@
 package io.partita.planner.bind.write;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
@@ -13,7 +14,6 @@ import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;

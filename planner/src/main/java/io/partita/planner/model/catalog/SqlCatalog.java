@@ -18,6 +18,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.scope.Databases;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -26,6 +27,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
@@ -142,6 +144,12 @@ public final class SqlCatalog {
     /** The stored name of the temporary table that a name means, or null if it means none. */
     public @Nullable String temporaryTable(Identifier name) {
         return temporaryNames.find(name, this::hasTable);
+    }
+
+    /** The stored name of the table that has exactly this name in SQL. A temporary table hides a permanent one. */
+    public String storedName(String name) {
+        return Objects.requireNonNullElse(
+                temporaryTable(new Identifier(name, true, Position.NONE)), StoredNames.of(name));
     }
 
     /** The catalog without temporary views and tables. */

@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.TemporarySchema;
 import io.partita.parser.script.Qualifiers;
 import io.partita.parser.syntax.Identifier;

@@ -1,9 +1,9 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Sequence;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;

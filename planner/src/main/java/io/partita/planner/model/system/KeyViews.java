@@ -1,7 +1,7 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.ConstraintClause;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.type.PostgresqlType;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.ConstraintClause;
 import io.partita.planner.model.catalog.Column;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.constraint.TableConstraint;

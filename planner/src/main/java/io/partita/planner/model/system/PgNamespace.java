@@ -1,6 +1,6 @@
 package io.partita.planner.model.system;
 
-import io.partita.planner.model.catalog.StoredNames;
+import io.partita.engine.api.system.StoredNames;
 import java.util.Locale;
 
 /** The schemas. */

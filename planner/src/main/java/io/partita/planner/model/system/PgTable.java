@@ -1,9 +1,9 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.catalog.StoredNames;
 import io.partita.planner.model.constraint.CatalogNotes;
 import io.partita.planner.model.constraint.TableConstraint;
 import java.util.List;

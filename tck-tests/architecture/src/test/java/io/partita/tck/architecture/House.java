@@ -70,6 +70,7 @@ record House(String root) {
                 case SHELL ->
                     Set.of(
                             DRIVER,
+                            SESSIONS,
                             PGWIRE,
                             WORKBENCH,
                             PARSER,

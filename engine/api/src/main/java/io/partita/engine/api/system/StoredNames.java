@@ -1,7 +1,5 @@
-package io.partita.planner.model.catalog;
+package io.partita.engine.api.system;
 
-import io.partita.engine.api.system.TemporarySchema;
-import io.partita.parser.syntax.Identifier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,11 +22,9 @@ public final class StoredNames {
     }
 
     /** The stored name that a table gets by a rename, after which it is as temporary as before. */
-    public static String renamed(String stored, Identifier name) {
+    public static String renamed(String stored, String name) {
         TemporarySchema schema = TemporarySchema.in(stored);
-        return schema == null
-                ? of(name.text())
-                : schema.prefix() + of(name.folded().text());
+        return (schema == null ? "" : schema.prefix()) + of(name);
     }
 
     /** The name in SQL and in listings. */
