@@ -8,7 +8,6 @@ import io.partita.jdbc.statement.Batch;
 import io.partita.jdbc.statement.BoundParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
-import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -43,7 +42,6 @@ public final class CopyLoad {
     private final CopyTarget target;
     private final Execution execution;
     private final long memory;
-    private long heapBytes;
 
     public CopyLoad(Plan.CopyingIn plan, CopyTarget target, Execution execution) {
         this.plan = plan;
@@ -84,13 +82,15 @@ public final class CopyLoad {
                         + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
             read(data, new BoundParameters(insert), Arguments.of(List.of(), Instant.EPOCH, execution), rows);
-            step.prepare(heapBytes > memory / TRANSACTION_FACTOR || rows.size() > TransactionLimit.PARTITA.items() / 2);
+            step.prepare(rows.unpackedBytes() > memory / TRANSACTION_FACTOR
+                    || rows.size() > TransactionLimit.PARTITA.items() / 2);
             if (target.isInTransaction()) {
                 inOpenTransaction(insert, rows);
             } else if (execution.options().draftsDefinitions(insert.capabilities())
                     && execution.options().keepsStatementsWhole(insert.capabilities())) {
                 inOwnTransaction(insert, rows);
-            } else if (heapBytes > memory / TRANSACTION_FACTOR || rows.size() > TransactionLimit.PARTITA.items()) {
+            } else if (rows.unpackedBytes() > memory / TRANSACTION_FACTOR
+                    || rows.size() > TransactionLimit.PARTITA.items()) {
                 inParts(insert, rows);
             } else {
                 atomically(insert, rows);
@@ -107,15 +107,15 @@ public final class CopyLoad {
     private void read(CopyRows reader, BoundParameters parameters, Arguments arguments, Batch rows)
             throws SQLException {
 
-        ColumnRules rules = ColumnRules.of(plan.table().definition());
+        List<ColumnRule> rules = plan.columns().stream()
+                .map(ColumnRules.of(plan.table().definition())::of)
+                .toList();
         try {
             for (List<@Nullable AttributeValue> fields = reader.next(); fields != null; fields = reader.next()) {
                 List<@Nullable AttributeValue> entry = values(fields, parameters);
                 check(entry, rules, arguments);
                 entry.add(AttributeValue.of(reader.line()));
-                for (AttributeValue value : entry) {
-                    heapBytes += HeapSize.of(value);
-                }
+
                 rows.add(entry);
                 if (rows.size() % PROGRESS_ROWS == 0) {
                     execution.checkRunning();
@@ -143,19 +143,19 @@ public final class CopyLoad {
         for (int place = 0; place < fields.size(); place++) {
             parameters.set(place + 1, fields.get(place), null);
         }
-        return new ArrayList<>(parameters.snapshot(memory));
+        List<@Nullable AttributeValue> entry = new ArrayList<>(fields.size() + 1);
+        entry.addAll(parameters.snapshot(memory));
+        return entry;
     }
 
     /** NULL is left to the INSERT, where a column may draw a number for it. */
-    private void check(List<@Nullable AttributeValue> values, ColumnRules rules, Arguments arguments)
+    private void check(List<@Nullable AttributeValue> values, List<ColumnRule> rules, Arguments arguments)
             throws SQLException {
         try {
             for (int place = 0; place < values.size(); place++) {
                 AttributeValue value = values.get(place);
                 if (value != null) {
-                    ColumnRule column = rules.of(plan.columns().get(place));
-                    values.set(place, column.ofText(value, arguments));
-                    AttributeValue unused = column.assign(value, arguments);
+                    values.set(place, rules.get(place).ofField(value, arguments));
                 }
             }
         } catch (QueryException refusal) {

@@ -30,6 +30,7 @@ public final class CopyReader implements CopyRows {
     private long line;
     private long nextLine = 1;
     private boolean isQuoted;
+    private @Nullable String plain;
     private @Nullable Boolean endsWithReturns;
 
     public CopyReader(Reader input, CopyFormat format, List<String> columns) {
@@ -130,6 +131,10 @@ public final class CopyReader implements CopyRows {
     private int readField() throws IOException, SQLException {
         field.setLength(0);
         isQuoted = false;
+        plain = plainField();
+        if (plain != null) {
+            return read();
+        }
         while (true) {
             int next = read();
             if (next == END || next == format.delimiter() || next == '\n' || next == '\r') {
@@ -143,6 +148,24 @@ public final class CopyReader implements CopyRows {
                 }
             }
         }
+    }
+
+    /** Takes a field that ends within the buffer and has neither quotes nor backslashes, or returns null. */
+    private @Nullable String plainField() {
+        char delimiter = format.delimiter();
+        char quote = format.isCsv() ? format.quote() : '\\';
+        for (int end = position; end < filled; end++) {
+            char next = buffer[end];
+            if (next == delimiter || next == '\n' || next == '\r') {
+                String text = new String(buffer, position, end - position);
+                length += text.length();
+                position = end;
+                return text;
+            } else if (next == quote || next == '\\') {
+                break;
+            }
+        }
+        return null;
     }
 
     private void readQuoted() throws IOException, SQLException {
@@ -160,7 +183,7 @@ public final class CopyReader implements CopyRows {
     }
 
     private @Nullable String value(int place) throws SQLException {
-        String text = field.toString();
+        String text = plain != null ? plain : field.toString();
         if (text.equals(format.nullText()) && place < columns.size()) {
             String column = columns.get(place);
             if (isQuoted
@@ -170,7 +193,7 @@ public final class CopyReader implements CopyRows {
             }
         }
         try {
-            return format.isCsv() ? text : CopyEscapes.decode(text);
+            return format.isCsv() || plain != null ? text : CopyEscapes.decode(text);
         } catch (CharacterCodingException notText) {
             throw SqlErrors.of(
                     SqlState.BAD_COPY_DATA,

@@ -36,6 +36,7 @@ public final class Batch implements AutoCloseable {
     private List<List<@Nullable AttributeValue>> last = new ArrayList<>();
     private long lastBytes;
     private long heapBytes;
+    private long earlierBytes;
     private int size;
     private @Nullable FileChannel file;
 
@@ -70,8 +71,16 @@ public final class Batch implements AutoCloseable {
         size++;
     }
 
+    /** The heap that all entries would take as objects. */
+    public long unpackedBytes() {
+        return earlierBytes + lastBytes;
+    }
+
     private void packLast() throws SQLException {
-        byte[] packed = PackedValues.pack(last.stream().flatMap(List::stream).toList());
+        List<@Nullable AttributeValue> values =
+                new ArrayList<>(last.size() * last.get(0).size());
+        last.forEach(values::addAll);
+        byte[] packed = PackedValues.pack(values);
         boolean fits = heapBytes + packed.length <= maxHeapBytes;
         try {
             parts.add(new Part(last.size(), fits ? () -> packed : spill(packed)));
@@ -79,6 +88,7 @@ public final class Batch implements AutoCloseable {
             throw failure(e);
         }
         heapBytes += fits ? packed.length : 0;
+        earlierBytes += lastBytes;
         last.clear();
         lastBytes = 0;
     }

@@ -79,11 +79,13 @@ final class Portal {
             statement.promise(fields());
             countStep(0, false);
         }
-        Activity.Task describing = session.activity().newTask();
-        ResultShapes.describe(
-                rows != null ? fields() : describing.run(() -> statement.describe(describing.execution())),
-                formats,
-                session.out());
+        if (rows != null) {
+            ResultShapes.describe(fields(), formats, session.out());
+        } else {
+            Activity.Task describing = session.activity().newTask();
+            ResultShapes.describe(
+                    describing.run(() -> statement.describe(describing.execution())), formats, session.out());
+        }
     }
 
     /** Answers a statement of the simple protocol. */

@@ -80,9 +80,10 @@ public final class ClientSettings {
     public SessionOptions options() {
         SessionOptions now = connection.options();
         if (!Objects.equals(now, asked)) {
-            asked = now;
             granted = costs.applyTo(grant.apply(now));
         }
+        // Equal options may be another object, which the next call then recognizes at once.
+        asked = now;
         return granted;
     }
 

@@ -6,6 +6,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.predicate.KnownValues;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -26,14 +27,10 @@ final class LiftedLiterals implements Literals {
     private final int[] places;
 
     private final BitSet asked = new BitSet();
-    private final List<Assumption> assumptions = new ArrayList<>();
+    private final List<AttributeValue> values = new ArrayList<>();
 
-    /** A test that a literal of the shape has to pass for the plan to be right. */
-    record Assumption(int literal, Predicate<AttributeValue> test) {
-        boolean holdsFor(StatementShape shape) {
-            return test.test(shape.literals().get(literal).value());
-        }
-    }
+    /** The tests that the literals of a text have to pass for the plan to be right. */
+    private final List<Predicate<KnownValues>> assumptions = new ArrayList<>();
 
     LiftedLiterals(StatementShape shape) {
         this.shape = shape;
@@ -52,6 +49,7 @@ final class LiftedLiterals implements Literals {
             place = lifted.size();
             places[literal] = place;
             lifted.add(literal);
+            values.add(value);
         }
         return new Scalar.Argument(shape.parameters() + place, false);
     }
@@ -101,15 +99,21 @@ final class LiftedLiterals implements Literals {
         if (literal < 0) {
             return FIXED.passes(scalar, test);
         }
-        Assumption assumption = new Assumption(literal, test);
-        boolean holds = assumption.holdsFor(shape);
+        boolean holds = test.test(shape.literals().get(literal).value());
         if (holds) {
-            assumptions.add(assumption);
+            assumptions.add(given -> test.test(given.value(scalar)));
         }
         return holds;
     }
 
-    List<Assumption> assumptions() {
+    @Override
+    public boolean answer(Predicate<KnownValues> question) {
+        boolean answer = question.test(new SlotValues(shape.parameters(), values));
+        assumptions.add(answer ? question : question.negate());
+        return answer;
+    }
+
+    List<Predicate<KnownValues>> assumptions() {
         return List.copyOf(assumptions);
     }
 
@@ -137,11 +141,13 @@ final class LiftedLiterals implements Literals {
 
     /** Tests whether the plan is right for other values of all slots. */
     Predicate<List<@Nullable AttributeValue>> condition() {
-        List<Assumption> all = new ArrayList<>(assumptions);
-        asked.stream()
-                .forEach(literal -> all.add(
-                        new Assumption(literal, shape.literals().get(literal).value()::equals)));
-        return values -> all.stream()
-                .allMatch(each -> each.test().test(values.get(shape.parameters() + places[each.literal()])));
+        int parameters = shape.parameters();
+        return all -> {
+            KnownValues given = new SlotValues(parameters, all.subList(parameters, all.size()));
+            return assumptions.stream().allMatch(each -> each.test(given))
+                    && asked.stream()
+                            .map(literal -> places[literal])
+                            .allMatch(place -> values.get(place).equals(all.get(parameters + place)));
+        };
     }
 }

@@ -3,7 +3,7 @@ package io.partita.planner.compile;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.compile.LiftedLiterals.Assumption;
+import io.partita.planner.model.predicate.KnownValues;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.session.SessionOptions.ScanPolicy;
@@ -11,6 +11,7 @@ import io.partita.planner.model.session.TemporaryView;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ final class PlanCache {
      * @param version of the catalog that it was compiled for
      */
     private record Entry(
-            CompiledStatement statement, List<Integer> slots, List<Assumption> assumptions, long version) {}
+            CompiledStatement statement, List<Integer> slots, List<Predicate<KnownValues>> assumptions, long version) {}
 
     /** The statement of this text, if it was compiled for this version of the catalog. */
     @Nullable
@@ -125,12 +126,13 @@ final class PlanCache {
         if (entry == null || entry.version() != version) {
             return null;
         }
-        for (Assumption assumption : entry.assumptions()) {
-            if (!assumption.holdsFor(shape)) {
+        CompiledStatement found = with(entry.statement(), shape, entry.slots());
+        for (Predicate<KnownValues> assumption : entry.assumptions()) {
+            if (!assumption.test(new SlotValues(shape.parameters(), found.literals()))) {
                 return null;
             }
         }
-        return with(entry.statement(), shape, entry.slots());
+        return found;
     }
 
     /** Keeps the plan of a statement that was compiled with lifted literals, and fills its slots for this text. */

@@ -160,6 +160,17 @@ class StatementCompilerTest {
                 .isInstanceOf(AccessPath.Nothing.class);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"total >= %d AND total < %d", "%d < total AND %d > total", "note > 'n%d' AND note <= 'n%d'"})
+    void rangesOfAFilterShareAPlanUnlessTheirBoundsCross(String condition) {
+        String text = "SELECT day FROM orders WHERE customer = 'ann' AND " + condition;
+        assertThat(plan(text.formatted(1, 2))).isSameAs(plan(text.formatted(3, 9)));
+        assertThat(path(text.formatted(5, 4))).isInstanceOf(AccessPath.Nothing.class);
+        assertThat(path(text.formatted(4, 5))).isInstanceOf(AccessPath.KeyQuery.class);
+        assertThat(plan(text.formatted(6, 7))).isSameAs(plan(text.formatted(7, 8)));
+    }
+
     private AccessPath path(String text) {
         return PlanText.path(plan(text));
     }

@@ -94,7 +94,12 @@ final class PutWriter {
                     "an item is a map, not a "
                             + (value == null ? "MISSING" : value.type().words()));
         }
-        Item item = Item.of(put.defaults().fill(Hidden.without(map.entries()), arguments, numbers));
+        return prepare(Item.of(Hidden.without(map.entries())));
+    }
+
+    /** Prepares a row that has no hidden attributes. */
+    PendingWrite prepare(Item row) {
+        Item item = Item.of(put.defaults().fill(row.attributes(), arguments, numbers));
         Entity entity = put.table().entity();
         if (entity != null) {
             item = entity.insert(typed(item), arguments);
@@ -142,15 +147,17 @@ final class PutWriter {
 
     private final class PendingPut implements PendingWrite {
         private final Item item;
+        private final WriteRequest request;
         private @Nullable PrimaryKey claimed;
 
         PendingPut(Item item) {
             this.item = item;
+            this.request = new WriteRequest.Put(put.table().name(), item, optionsFor(item));
         }
 
         @Override
         public WriteRequest request() {
-            return new WriteRequest.Put(put.table().name(), item, optionsFor(item));
+            return request;
         }
 
         @Override

@@ -89,6 +89,9 @@ public final class WriteExecutor {
         List<@Nullable PendingWrite> writes = new ArrayList<>();
         long bytes = 0;
         Map<Integer, QueryException> refused = new HashMap<>();
+        RowExpression row = write instanceof WritePlan.Put put
+                ? RowExpression.of(put.items().get(0))
+                : null;
         for (Arguments each : arguments) {
             // Expressions may make large items of small parameters, so the writes are not all prepared first.
             if (bytes >= WriteSender.CHUNK_BYTES) {
@@ -97,7 +100,9 @@ public final class WriteExecutor {
                 bytes = 0;
             }
             try {
-                PendingWrite prepared = prepare(write, each, numbers);
+                PendingWrite prepared = row == null
+                        ? prepare(write, each, numbers)
+                        : new PutWriter((WritePlan.Put) write, each, numbers).prepare(row.evaluate(each));
                 bytes += prepared == null ? 0 : WriteSender.bytes(prepared);
                 writes.add(prepared);
             } catch (QueryException refusal) {

@@ -13,6 +13,7 @@ import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.JsonCoercion;
+import io.partita.planner.model.expression.PlainSpellings;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
@@ -29,6 +30,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
 import io.partita.planner.model.type.ValueForm;
+import java.math.BigDecimal;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,8 @@ public final class ColumnRule {
     private final @Nullable AttributeType stored;
     private final Role role;
     private final @Nullable Bound bound;
+    private final @Nullable NumberBound exactNumbers;
+    private final boolean isLocalTimestamp;
     private final @Nullable EnumType enumType;
     private final @Nullable ColumnRule elements;
     private final boolean isTypedArray;
@@ -81,6 +85,11 @@ public final class ColumnRule {
         this.role = role;
         this.isOfSqlTable = isOfSqlTable;
         this.bound = declared.isKept() ? Bound.of(declared, type) : null;
+        this.exactNumbers = stored == AttributeType.N
+                        && (type == SqlType.INTEGER || type == SqlType.BIGINT || type == SqlType.NUMBER)
+                ? numbers()
+                : null;
+        this.isLocalTimestamp = isOfSqlTable && TypeNames.find(declared.name()) == SqlType.TIMESTAMP;
         this.isJson = declared.name().equals("JSON")
                 || ((isOfSqlTable || declared.isKept()) && declared.name().equals("JSONB"));
     }
@@ -111,7 +120,7 @@ public final class ColumnRule {
 
     /** As {@link #type}, but LOCAL_TIMESTAMP for a timestamp without a zone in a SQL table. */
     public SqlType literalType() {
-        return isOfSqlTable && TypeNames.find(declared.name()) == SqlType.TIMESTAMP ? SqlType.LOCAL_TIMESTAMP : type();
+        return isLocalTimestamp ? SqlType.LOCAL_TIMESTAMP : type();
     }
 
     /** Whether an index finds its values by their spelling, or may do so later. */
@@ -206,6 +215,27 @@ public final class ColumnRule {
      * @throws QueryException if the column does not take the value
      */
     public @Nullable AttributeValue assign(AttributeValue value, Arguments arguments) {
+        AttributeValue plain = plain(value);
+        return plain != null ? plain : assignAny(value, arguments);
+    }
+
+    /** Returns what is stored for a number within the bounds or for a date, if its spelling is plain; otherwise null. */
+    private @Nullable AttributeValue plain(AttributeValue value) {
+        if (exactNumbers == null) {
+            return type == SqlType.DATE
+                            && stored == AttributeType.S
+                            && value instanceof StringValue text
+                            && PlainSpellings.isDate(text.value())
+                    ? value
+                    : null;
+        } else if (value instanceof StringValue text) {
+            BigDecimal number = PlainSpellings.number(text.value());
+            return number != null && exactNumbers.holds(number) ? AttributeValue.of(number) : null;
+        }
+        return value instanceof AttributeValue.NumberValue number && exactNumbers.holds(number.value()) ? value : null;
+    }
+
+    private @Nullable AttributeValue assignAny(AttributeValue value, Arguments arguments) {
         boolean isStrict = isOfSqlTable && arguments.has(Meaning.STRICT_TYPES);
         AttributeValue given = isStrict ? input(value, arguments) : value;
         AttributeValue typed = typed(isOfSqlTable ? SpelledTimes.read(given, type, arguments) : given, arguments);
@@ -215,6 +245,18 @@ public final class ColumnRule {
             throw QueryException.of(
                     noLabel.code(), "column \"" + name + "\" cannot take its value: " + noLabel.getMessage(), noLabel);
         }
+    }
+
+    /** Checks a field of a file, and returns what stands for it in an INSERT. A number, boolean or date is not parsed again there. */
+    public AttributeValue ofField(AttributeValue field, Arguments arguments) {
+        AttributeValue plain = plain(field);
+        if (plain != null) {
+            return plain;
+        }
+        AttributeValue prepared = ofText(field, arguments);
+        return assignAny(field, arguments) instanceof AttributeValue.BooleanValue truth && type() == SqlType.BOOLEAN
+                ? truth
+                : prepared;
     }
 
     /** Prepares a value that is known to be text. {@link #assign} cannot tell such a time from an instant, whose offset counts. */

@@ -160,12 +160,12 @@ public final class ColumnRules {
                 throw undeclared(attribute.getKey());
             }
             AttributeValue value = attribute.getValue();
-            if (kept.contains(attribute.getKey()) && rule.canHold(value)) {
+            if (!kept.isEmpty() && kept.contains(attribute.getKey()) && rule.canHold(value)) {
                 continue;
             }
             AttributeValue given =
                     !quoted.isEmpty() && quoted.contains(attribute.getKey()) ? JsonCoercion.TEXT.apply(value) : value;
-            if (rule != null && sources.containsKey(attribute.getKey())) {
+            if (rule != null && !sources.isEmpty() && sources.containsKey(attribute.getKey())) {
                 given = rule.ofColumn(given, sources.get(attribute.getKey()), arguments);
             }
             AttributeValue stored = rule == null ? value : rule.assign(given, arguments);

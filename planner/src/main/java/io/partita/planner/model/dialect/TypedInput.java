@@ -7,6 +7,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.PlainSpellings;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunction;
@@ -101,7 +102,7 @@ public enum TypedInput implements ScalarFunction {
         boolean isStored = (this == VALUE || this == EXACT_VALUE) && text.startsWith("T", 10);
         String time = text;
         ZoneId zone = null;
-        if (!isStored) {
+        if (!isStored && !PlainSpellings.isLocal(text)) {
             time = text.startsWith("-", 4) && text.lastIndexOf('-', 3) < 0 ? text : withYearFirst(text);
             Matcher named = NAMED_ZONE.matcher(time);
             if (named.matches()) {

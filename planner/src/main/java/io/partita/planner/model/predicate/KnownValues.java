@@ -3,6 +3,7 @@ package io.partita.planner.model.predicate;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.expression.Scalar;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,4 +32,9 @@ public interface KnownValues {
     /** The type of the value, or null if it is not known. Any plan may ask: literals of one shape have one type. */
     @Nullable
     AttributeType type(Scalar scalar);
+
+    /** Answers a question about values, which must have no state. The plan is then bound to the answer, and not to the values. */
+    default boolean answer(Predicate<KnownValues> question) {
+        return question.test(this);
+    }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +70,11 @@ public final class Estimator implements KnownValues {
     @Override
     public @Nullable AttributeType type(Scalar scalar) {
         return literals.type(scalar);
+    }
+
+    @Override
+    public boolean answer(Predicate<KnownValues> question) {
+        return literals.answer(question);
     }
 
     public Latitude latitude() {

@@ -133,7 +133,7 @@ final class Contradictions {
                         && KeyTerm.of(right) instanceof KeyTerm.Bound upper
                         && lower.isLower()
                         && !upper.isLower()
-                        && cross(lower, upper, values)) {
+                        && values.answer(given -> cross(lower, upper, given))) {
                     return true;
                 }
             }

@@ -42,6 +42,7 @@ final class DirectoryLayout {
     private final int[] lengthsAt;
 
     private final int[] places;
+    private final boolean lacksSome;
 
     private DirectoryLayout(ItemShape shape, byte[] item, int from, int end) {
         int[] foundLengths = new int[(end - from) / 2];
@@ -63,6 +64,8 @@ final class DirectoryLayout {
         this.directoryLength = end - from;
         this.lengthsAt = Arrays.copyOf(foundLengths, count);
         this.places = Arrays.copyOf(foundPlaces, count);
+        this.lacksSome =
+                Arrays.stream(places).filter(place -> place >= 0).distinct().count() < shape.size();
         this.words = wordsOf(item, from, walked);
         this.masks = wordsOf(mask, 0, walked);
     }
@@ -101,8 +104,7 @@ final class DirectoryLayout {
     boolean decode(byte[] item, int from, @Nullable AttributeValue[] values) {
         int valueAt = from + directoryLength;
         for (int i = 0; i < places.length; i++) {
-            int at = from + lengthsAt[i];
-            int length = item[at] >= 0 ? item[at] : (item[at] & 0x7f) | item[at + 1] << 7;
+            int length = length(item, from + lengthsAt[i]);
             if (length < 0 || length > item.length - valueAt) {
                 return false;
             } else if (places[i] >= 0) {
@@ -111,5 +113,28 @@ final class DirectoryLayout {
             valueAt += length;
         }
         return true;
+    }
+
+    /** Finds where the values begin and how long they are, and gives up where {@link #decode} does. An absent one has the length 0. */
+    boolean locate(byte[] item, int from, int[] starts, int[] lengths) {
+        if (lacksSome) {
+            Arrays.fill(lengths, 0);
+        }
+        int valueAt = from + directoryLength;
+        for (int i = 0; i < places.length; i++) {
+            int length = length(item, from + lengthsAt[i]);
+            if (length <= 0 || length > item.length - valueAt) {
+                return false;
+            } else if (places[i] >= 0) {
+                starts[places[i]] = valueAt;
+                lengths[places[i]] = length;
+            }
+            valueAt += length;
+        }
+        return true;
+    }
+
+    private static int length(byte[] item, int at) {
+        return item[at] >= 0 ? item[at] : (item[at] & 0x7f) | item[at + 1] << 7;
     }
 }

@@ -86,6 +86,11 @@ final class EncodedItem implements Item {
         return new ShapedItem(wanted, found);
     }
 
+    boolean locate(ItemShape wanted, int[] starts, int[] lengths) {
+        DirectoryLayout layout = DirectoryLayout.of(wanted, bytes, directory, values);
+        return layout != null && values >= Long.BYTES && layout.locate(bytes, directory, starts, lengths);
+    }
+
     private void search(ItemShape wanted, @Nullable AttributeValue[] found) {
         ItemDirectory entries = entries();
         for (int missing = found.length; missing > 0 && entries.nextLike(wanted); ) {

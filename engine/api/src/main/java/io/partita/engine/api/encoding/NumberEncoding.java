@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * their two's complement.
  */
 final class NumberEncoding {
+    static final long NOT_SHORT = Long.MIN_VALUE;
+
     /** The bytes of the two's complement of 38 nines. */
     private static final int MAX_DIGIT_BYTES = 16;
 
@@ -36,22 +38,35 @@ final class NumberEncoding {
         }
     }
 
-    /** The number that at least two bytes are, if it has one byte of scale and at most eight of digits; otherwise null. */
+    /** Reads a number of up to 16 digits that fills a range of bytes, or returns null for any other bytes. */
     static @Nullable BigDecimal readShort(byte[] bytes, int from, int to) {
-        int scaleAndForm = (bytes[from] >>> 1) ^ -(bytes[from] & 1);
-        if (bytes[from] < 0 || (scaleAndForm & 1) != 0 || to - from > 1 + Long.BYTES || to < Long.BYTES) {
-            return null;
+        long digits = shortDigits(bytes, from, to);
+        return digits == NOT_SHORT ? null : BigDecimal.valueOf(digits, shortScale(bytes, from));
+    }
+
+    static int shortScale(byte[] bytes, int from) {
+        return scaleAndForm(bytes[from]) >> 1;
+    }
+
+    private static int scaleAndForm(byte first) {
+        return (first >>> 1) ^ -(first & 1);
+    }
+
+    /** Returns the unscaled value of such a number without a loop, or {@link #NOT_SHORT}. */
+    static long shortDigits(byte[] bytes, int from, int to) {
+        if (bytes[from] < 0 || (scaleAndForm(bytes[from]) & 1) != 0 || to - from > 1 + Long.BYTES || to < Long.BYTES) {
+            return NOT_SHORT;
         }
         int otherBits = Byte.SIZE * (from + 1 + Long.BYTES - to);
         long digits = (long) WORDS.get(bytes, to - Long.BYTES) >>> otherBits;
         if ((digits & TOP_BITS) != TOP_BITS >>> otherBits >>> Byte.SIZE) {
-            return null;
+            return NOT_SHORT;
         }
         // Joins the groups of seven bits in pairs, three times.
         digits = (digits & 0x007f007f007f007fL) | (digits & 0x7f007f007f007f00L) >>> 1;
         digits = (digits & 0x00003fff00003fffL) | (digits & 0x3fff00003fff0000L) >>> 2;
         digits = (digits & 0x000000000fffffffL) | (digits & 0x0fffffff00000000L) >>> 4;
-        return BigDecimal.valueOf((digits >>> 1) ^ -(digits & 1), scaleAndForm >> 1);
+        return (digits >>> 1) ^ -(digits & 1);
     }
 
     static BigDecimal read(ByteReader reader) {

@@ -32,11 +32,11 @@ import java.util.Map;
  */
 public final class ValueEncoding {
     private static final int STRING = 1;
-    private static final int NUMBER = 2;
+    static final int NUMBER = 2;
     private static final int BINARY = 3;
     private static final int TRUE = 4;
     private static final int FALSE = 5;
-    private static final int NULL = 6;
+    static final int NULL = 6;
     private static final int MAP = 7;
     private static final int LIST = 8;
     private static final int STRING_SET = 9;

@@ -4,6 +4,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which attributes a read returns. An empty list of paths means all of them: of the item, or of what
@@ -57,6 +58,11 @@ public record Projection(List<Path> paths, boolean whole) {
         }
         ItemShape shape = ProjectionApplication.shape(paths);
         return shape == null ? item -> ProjectionApplication.apply(paths, item) : item -> item.select(shape);
+    }
+
+    /** Returns the names that it keeps, or null if it keeps all, or parts of attributes. */
+    public @Nullable ItemShape shape() {
+        return isAll() ? null : ProjectionApplication.shape(paths);
     }
 
     /**

@@ -5,7 +5,9 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ShapedItem;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,10 @@ final class UpdateApplication {
     }
 
     Item apply(List<Update.Action> actions) {
+        Item sameShape = inPlace(actions);
+        if (sameShape != null) {
+            return sameShape;
+        }
         if (UpdateCheck.isOfOneAttribute(actions)) {
             Update.Action only = actions.get(0);
             Map<String, AttributeValue> changed = new LinkedHashMap<>(before.attributes());
@@ -90,5 +96,28 @@ final class UpdateApplication {
             return existing == null ? null : UpdateValues.without(existing, delete.value());
         }
         throw new IllegalStateException("an action without a meaning: " + action);
+    }
+
+    /** Applies an update of distinct top-level attributes that a stored item has, without a hash table; returns null for any other. */
+    private @Nullable Item inPlace(List<Update.Action> actions) {
+        if (!(Item.of(before.attributes()) instanceof ShapedItem row)) {
+            return null;
+        }
+        BitSet places = new BitSet();
+        for (Update.Action action : actions) {
+            int place = action.path().isTopLevel()
+                    ? row.shape().placeOf(action.path().attribute())
+                    : -1;
+            if (place < 0 || places.get(place)) {
+                return null;
+            }
+            places.set(place);
+        }
+        @Nullable AttributeValue[] values = row.values().clone();
+        for (Update.Action action : actions) {
+            int place = row.shape().placeOf(action.path().attribute());
+            values[place] = done(action, values[place]);
+        }
+        return new ShapedItem(row.shape(), values);
     }
 }

@@ -17,7 +17,7 @@ public interface Item {
 
     /** An item over the given map, which must not be changed afterwards. */
     static Item of(Map<String, AttributeValue> attributes) {
-        return new MapItem(attributes);
+        return attributes instanceof ShapedItem.AttributeView view ? view.item() : new MapItem(attributes);
     }
 
     /** The value of a top-level attribute, or null if the item has no such attribute (MISSING). */

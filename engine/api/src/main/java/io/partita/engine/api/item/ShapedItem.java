@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShapedItem implements Item {
     private final ItemShape shape;
     private final @Nullable AttributeValue[] values;
+    private int sizeBytes;
 
     /** @param values null for an attribute that the item lacks; not copied, and not to be changed any more */
     public ShapedItem(ItemShape shape, @Nullable AttributeValue[] values) {
@@ -47,6 +48,16 @@ public final class ShapedItem implements Item {
 
     @Override
     public int sizeBytes() {
+        // A benign race: every thread computes the same number.
+        int size = sizeBytes;
+        if (size == 0) {
+            size = measure();
+            sizeBytes = size;
+        }
+        return size;
+    }
+
+    private int measure() {
         int size = 0;
         for (int place = 0; place < values.length; place++) {
             size += values[place] == null ? 0 : shape.nameBytes(place) + ItemSize.of(values[place]);
@@ -69,7 +80,11 @@ public final class ShapedItem implements Item {
         return attributes().toString();
     }
 
-    private final class AttributeView extends AbstractMap<String, AttributeValue> {
+    final class AttributeView extends AbstractMap<String, AttributeValue> {
+        ShapedItem item() {
+            return ShapedItem.this;
+        }
+
         @Override
         public @Nullable AttributeValue get(Object name) {
             return name instanceof String text ? ShapedItem.this.get(text) : null;

@@ -2,6 +2,7 @@ package io.partita.engine.api.validation;
 
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -12,6 +13,8 @@ import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDefinition;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -60,9 +63,12 @@ public final class ItemValidation {
             }
         }
         if (!table.indexes().isEmpty()) {
-            update.actions().forEach(action -> checkAssignedType(table, action));
-            KeyPaths.check(
-                    table, update.actions().stream().map(Update.Action::path).toList());
+            List<Path> paths = new ArrayList<>();
+            for (Update.Action action : update.actions()) {
+                checkAssignedType(table, action);
+                paths.add(action.path());
+            }
+            KeyPaths.check(table, paths);
         }
     }
 

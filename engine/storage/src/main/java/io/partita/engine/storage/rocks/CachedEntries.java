@@ -17,6 +17,8 @@ final class CachedEntries implements OrderedStore.Entries {
     /** A write to one entry costs the cache about so much. */
     static final int RUN_BYTES = 32 << 10;
 
+    private static final int PREFETCHED_ENTRIES = 8;
+
     private final RangeCache cache;
     private final RocksEntries stored;
     private final byte[] to;
@@ -30,6 +32,10 @@ final class CachedEntries implements OrderedStore.Entries {
     private int end;
     private boolean isInGap;
     private long entries;
+
+    /** Keeps the compiler from dropping the reads that prefetch. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
 
     /** In a gap: the entry, whose key is read only if it is needed. */
     private byte @Nullable [] key;
@@ -64,6 +70,9 @@ final class CachedEntries implements OrderedStore.Entries {
                 return false;
             }
             enter(rest);
+        }
+        if (run != null && index % PREFETCHED_ENTRIES == 0) {
+            prefetched = run.prefetch(index, Math.min(end - index, PREFETCHED_ENTRIES));
         }
         entries++;
         return true;

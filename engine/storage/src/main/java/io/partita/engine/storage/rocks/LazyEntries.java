@@ -88,6 +88,10 @@ final class LazyEntries implements OrderedStore.Entries {
         cache.advance(piece.bytes());
         if (cache.hasRoom(piece.bytes())) {
             cache.offerPiece(piece);
+        } else {
+            // A piece costs a seek however small it is. So the runs of a past report grow old soon if short reads need
+            // their room.
+            cache.advance(CachedEntries.RUN_BYTES);
         }
         return piece;
     }

@@ -41,8 +41,8 @@ import org.rocksdb.WriteOptions;
  * An open RocksDB with everything outside of the heap that belongs to it. Nothing here guards against use after
  * {@link #close}, which would end the process: {@link RocksStore} does.
  *
- * <p>The natives of all platforms that ship are built with LZ4 and ZSTD: LZ4 where files are rewritten often, ZSTD
- * for the lowest level, which holds nine tenths.
+ * <p>All levels have LZ4, because ZSTD slows loads and every read that misses the cache. Files of releases up to 0.4.0 may have ZSTD, which the
+ * natives of all platforms read.
  */
 final class RocksDatabase implements AutoCloseable {
     private static final int BLOOM_BITS = 10;
@@ -55,7 +55,7 @@ final class RocksDatabase implements AutoCloseable {
     private static final long STALL_PAUSE_NANOS = 100_000;
 
     /** A space, the id of a keyspace, and the first byte of a hash. */
-    private static final int HINT_PREFIX_BYTES = 6;
+    static final int HINT_PREFIX_BYTES = 6;
 
     /** The blob at the beginning of a batch that was written when all before it was synced; see {@link LogRepair}. */
     static final byte ALL_BEFORE_IS_DURABLE = 'D';
@@ -115,7 +115,6 @@ final class RocksDatabase implements AutoCloseable {
         return options.setCreateIfMissing(true)
                 .setTableFormatConfig(tables(budget, owned))
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION)
                 .setWriteBufferSize(budget.writeBufferBytes())
                 .setMaxWriteBufferNumber(2)
                 .setMemtableWholeKeyFiltering(true)

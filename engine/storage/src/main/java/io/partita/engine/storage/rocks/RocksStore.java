@@ -164,7 +164,7 @@ public final class RocksStore implements UnloggedStore {
             }
         }
         List<byte @Nullable []> read =
-                missing.isEmpty() ? List.of() : read(database -> database.multiGetAsList(missing));
+                missing.isEmpty() ? List.of() : read(database -> BatchLookup.values(database, missing));
         for (int i = 0, next = 0; next < read.size(); i++) {
             if (values.get(i) == null) {
                 byte[] value = read.get(next++);

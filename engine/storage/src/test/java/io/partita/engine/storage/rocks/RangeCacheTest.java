@@ -193,4 +193,20 @@ class RangeCacheTest {
             writer.get();
         }
     }
+
+    @Test
+    void shortReadsTakeTheRoomOfAPastScan() {
+        try (RocksStore store = open(200_000)) {
+            fill(store, 0);
+            try (OrderedStore.State state = store.freeze()) {
+                rest(state.lazyRange(key(0), key(KEYS - 100), false));
+                for (int read = 0; read < 30; read++) {
+                    rest(state.lazyRange(key(KEYS - 90), key(KEYS), false));
+                }
+            }
+            assertThat(store.ranges().find(key(KEYS - 1), store.ranges().written()))
+                    .isNotNull();
+            assertThat(store.ranges().find(key(0), store.ranges().written())).isNull();
+        }
+    }
 }

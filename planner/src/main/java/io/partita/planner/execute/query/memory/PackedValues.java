@@ -12,11 +12,13 @@ import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringSetValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.Numbers;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Tuple;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -91,7 +93,7 @@ public final class PackedValues {
 
     /** The bytes of the values, among which null is MISSING. */
     public static byte[] pack(List<? extends @Nullable AttributeValue> values) {
-        PackedValues packed = new PackedValues(new byte[64]);
+        PackedValues packed = new PackedValues(new byte[64 + Long.BYTES * values.size()]);
         packed.putAll(values, packed::putValue);
         return Arrays.copyOf(packed.bytes, packed.position);
     }
@@ -102,13 +104,15 @@ public final class PackedValues {
         return packed.takeAll(packed::takeValue);
     }
 
+    @SuppressWarnings("EnumOrdinal") // The bytes never leave the process.
     private void putValue(@Nullable AttributeValue value) {
         if (value == null) {
             putCount(MISSING);
             return;
         }
-        putCount(Arrays.binarySearch(TYPES, value.type()));
-        switch (value.type()) {
+        AttributeType type = value.type();
+        putCount(type.ordinal());
+        switch (type) {
             case NULL -> {}
             case BOOL -> putCount(((BooleanValue) value).value() ? 1 : 0);
             case S -> putText(((StringValue) value).value());
@@ -170,15 +174,36 @@ public final class PackedValues {
         return elements;
     }
 
+    /** The lowest bit of the length says whether the characters need more than a byte each. */
     private void putText(String text) {
-        putCount(text.length());
-        for (int i = 0; i < text.length(); i++) {
+        int start = position;
+        int length = text.length();
+        putCount(length << 1);
+        reserve(length);
+        int bits = 0;
+        for (int i = 0; i < length; i++) {
+            char character = text.charAt(i);
+            bits |= character;
+            bytes[position + i] = (byte) character;
+        }
+        if (bits <= 0xff) {
+            position += length;
+            return;
+        }
+        bytes[start] |= 1;
+        for (int i = 0; i < length; i++) {
             putCount(text.charAt(i));
         }
     }
 
     private String takeText() {
-        char[] text = new char[takeCount()];
+        int head = takeCount();
+        int length = head >>> 1;
+        if ((head & 1) == 0) {
+            position += length;
+            return new String(bytes, position - length, length, StandardCharsets.ISO_8859_1);
+        }
+        char[] text = new char[length];
         for (int i = 0; i < text.length; i++) {
             text[i] = (char) takeCount();
         }
@@ -189,7 +214,7 @@ public final class PackedValues {
         boolean isSmall = number.precision() <= INT_DIGITS;
         putCount(number.scale() << 1 | (isSmall ? 1 : 0));
         if (isSmall) {
-            putCount(number.scaleByPowerOfTen(number.scale()).intValue());
+            putCount((int) Numbers.digits(number));
         } else {
             putBytes(number.unscaledValue().toByteArray());
         }

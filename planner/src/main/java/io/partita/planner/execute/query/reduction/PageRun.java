@@ -1,11 +1,14 @@
 package io.partita.planner.execute.query.reduction;
 
+import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
 import io.partita.engine.api.item.ShapedItem;
+import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.operator.grouping.PartialGroups;
+import io.partita.planner.execute.query.operator.grouping.PrimitiveGroups;
 import io.partita.planner.execute.query.operator.tuples.Columns;
 import io.partita.planner.execute.query.operator.tuples.RowOrder;
 import io.partita.planner.execute.query.operator.tuples.TupleKey;
@@ -14,15 +17,18 @@ import io.partita.planner.execute.query.reduction.PagePlan.DistinctRows;
 import io.partita.planner.execute.query.reduction.PagePlan.FirstRows;
 import io.partita.planner.execute.query.reduction.PagePlan.GroupStates;
 import io.partita.planner.execute.query.reduction.PagePlan.Keeping;
+import io.partita.planner.execute.query.reduction.PagePlan.RowStep;
 import io.partita.planner.execute.query.spill.RowSorter;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ItemRow;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -30,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,8 +52,14 @@ final class PageRun {
 
     private static final int ITEMS_BETWEEN_CHECKS = 64;
 
+    /** After so many items, a page is worth a table of primitive groups. */
+    private static final int LONG_PAGE = 128;
+
+    private static final int PRIMITIVE_BATCH = 1_024;
+
     private static final SessionOptions UNBOUNDED = SessionOptions.DEFAULT.withMaxIntermediateBytes(Long.MAX_VALUE);
 
+    private final List<RowStep> steps;
     private final Arguments arguments;
     private final @Nullable ItemShape shape;
     /** For each step its predicate or its columns. */
@@ -61,8 +74,10 @@ final class PageRun {
     private final Consumer<Row> summary;
     private Runnable ending = () -> {};
     private long rowBytes;
+    private @Nullable PartialGroups grouped;
 
     PageRun(PagePlan plan, Arguments arguments) {
+        this.steps = plan.steps();
         this.arguments = arguments;
         this.shape = plan.width() < 0 ? null : PageResult.shape(plan.width());
         this.predicates = new Scalar[plan.steps().size()];
@@ -83,6 +98,7 @@ final class PageRun {
         if (wanted instanceof GroupStates states) {
             PartialGroups groups = new PartialGroups(states.keys(), states.calls(), arguments, memory);
             ending = () -> groups.states().forEach(state -> rows.add(item(state)));
+            grouped = groups;
             return groups::add;
         } else if (wanted instanceof FirstRows first) {
             RowOrder order = new RowOrder(first.terms());
@@ -118,16 +134,56 @@ final class PageRun {
 
     /** @param mayGoOn is asked now and then */
     PageResult run(Iterator<Item> items, BooleanSupplier mayGoOn) {
-        while (items.hasNext()) {
-            add(new ItemRow(items.next()));
+        PrimitiveGroups primitives = null;
+        for (long round = 1; items.hasNext(); round++) {
+            if (round == LONG_PAGE && items instanceof ColumnPage page) {
+                primitives = primitives(page);
+            }
+            if (primitives == null || !addBatch((ColumnPage) items, primitives)) {
+                add(new ItemRow(items.next()));
+            }
             if (rowBytes >= MOST_ROW_BYTES
                     || memory.held() >= MOST_HELD_BYTES
-                    || (counts[0] % ITEMS_BETWEEN_CHECKS == 0 && !mayGoOn.getAsBoolean())) {
+                    || (round % ITEMS_BETWEEN_CHECKS == 0 && !mayGoOn.getAsBoolean())) {
                 break;
             }
         }
         ending.run();
         return new PageResult(LongStream.of(counts).boxed().toList(), rows);
+    }
+
+    /** Returns null unless the plan groups, and its steps only pass attributes on. */
+    private @Nullable PrimitiveGroups primitives(ColumnPage page) {
+        EncodedColumns stored = grouped == null ? null : page.columns();
+        if (stored == null) {
+            return null;
+        }
+        ToIntFunction<Scalar> places = scalar -> SourceName.strip(scalar) instanceof Scalar.Attribute attribute
+                        && attribute.path().isTopLevel()
+                ? stored.shape().placeOf(attribute.path().attribute())
+                : -1;
+        for (RowStep step : steps) {
+            int[] passed = step instanceof Computing computing
+                    ? computing.outputs().stream().mapToInt(places).toArray()
+                    : null;
+            if (passed == null || Arrays.stream(passed).anyMatch(place -> place < 0)) {
+                return null;
+            }
+            places = scalar -> SourceName.strip(scalar) instanceof Scalar.Column column ? passed[column.index()] : -1;
+        }
+        return Objects.requireNonNull(grouped).overColumns(stored, places);
+    }
+
+    /** Takes items without decoding them, and returns false if it has stopped before one that has to be decoded. */
+    private boolean addBatch(ColumnPage page, PrimitiveGroups primitives) {
+        int taken = 0;
+        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek() && primitives.add(); taken++) {
+            page.skip();
+        }
+        for (int i = 0; i < counts.length; i++) {
+            counts[i] += taken;
+        }
+        return taken == PRIMITIVE_BATCH || !page.hasNext();
     }
 
     private void add(Row item) {

@@ -30,8 +30,9 @@ class WrappedQueriesTest {
     /** Without a total order, each plan may keep other rows. */
     private static final Pattern ANY_ROWS = Pattern.compile("(?is)(?!.*ORDER BY).*\\b(LIMIT|OFFSET|FETCH|TOP)\\b.*");
 
-    /** Two forms whose released meaning differs within another query: the star of an index, and the bare name of a table. */
-    private static final Pattern OWN_MEANING = Pattern.compile("SELECT (\\* FROM \\S+\\.|(\\w+) FROM \\2 WHERE)");
+    /** Forms whose meaning differs within another query: a row as text, the star of an index, and the bare name of a table. */
+    private static final Pattern OWN_MEANING =
+            Pattern.compile("SELECT (ROW\\(|\\* FROM \\S+\\.|(\\w+) FROM \\2 WHERE)");
 
     /** A locking clause stands only at the end of a whole statement, and without one there is no table of locks. */
     private static final Pattern LOCKS = Pattern.compile("FOR (UPDATE|SHARE|KEY SHARE|NO KEY)|partita_row_locks");

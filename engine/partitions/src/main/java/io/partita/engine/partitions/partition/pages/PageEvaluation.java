@@ -1,13 +1,15 @@
 package io.partita.engine.partitions.partition.pages;
 
+import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.reduction.ColumnPage;
 import io.partita.engine.api.reduction.Reducer;
 import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Objects;
@@ -16,11 +18,14 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The items of a page, as it fills entry by entry. */
-final class PageEvaluation implements Iterator<Item> {
+final class PageEvaluation implements ColumnPage {
     /** A page also ends after it has passed over so many bytes of entries with NULL. */
     private static final long MOST_SKIPPED_BYTES = 16 * PageRequest.Bounds.PAGE_BYTES;
 
     private static final int USUAL_ITEMS = 32;
+
+    /** After so many entries, a page is worth compiling its filter. */
+    private static final int LONG_PAGE = 128;
 
     private final PageRequest request;
     private final OrderedStore.Entries entries;
@@ -38,6 +43,8 @@ final class PageEvaluation implements Iterator<Item> {
     private @Nullable Item found;
 
     private boolean hasEnded;
+    private @Nullable EncodedColumns columns;
+    private @Nullable NumberFilter numbers;
 
     PageEvaluation(
             PageRequest request,
@@ -102,6 +109,23 @@ final class PageEvaluation implements Iterator<Item> {
         return item;
     }
 
+    @Override
+    public @Nullable EncodedColumns columns() {
+        ItemShape shape = request.evaluation().projection().shape();
+        columns = shape == null ? null : new EncodedColumns(shape);
+        return columns;
+    }
+
+    @Override
+    public boolean peek() {
+        return columns != null && columns.moveTo(Objects.requireNonNull(found));
+    }
+
+    @Override
+    public void skip() {
+        found = null;
+    }
+
     private void evaluate(Item entry) {
         if (request.evaluation().skipsNulls() && request.keyspace().hasNull(entry)) {
             skippedBytes += entry.sizeBytes();
@@ -115,7 +139,10 @@ final class PageEvaluation implements Iterator<Item> {
         Keyspace table = request.evaluation().fetchFrom();
         Item item = table == null ? entry : fetch(table, entry);
         Condition filter = request.evaluation().filter();
-        if (item != null && (filter == null || filter.test(item))) {
+        if (scannedCount == LONG_PAGE && filter != null) {
+            numbers = NumberFilter.of(filter);
+        }
+        if (item != null && (numbers == null || numbers.mayPass(item)) && (filter == null || filter.test(item))) {
             count++;
             found = item;
         }

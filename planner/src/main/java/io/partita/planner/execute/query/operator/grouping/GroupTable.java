@@ -75,6 +75,11 @@ final class GroupTable implements Cursor<Row> {
         return group;
     }
 
+    /** Takes a row of a table with one grouping set, however full the memory is, and returns the accumulators of its group. */
+    Accumulator[] addInMemory(Row row) {
+        return Objects.requireNonNull(add(0, row)).accumulators;
+    }
+
     /** Takes a row, however full the memory is. */
     void add(Row row) {
         for (int set = 0; set < keys.sets(); set++) {
@@ -103,14 +108,14 @@ final class GroupTable implements Cursor<Row> {
         }
     }
 
-    private void add(int set, Row row) {
+    private @Nullable OpenGroup add(int set, Row row) {
         OpenGroup group = whole != null ? whole : groups.get(keys.fill(key, set, row));
         if (group == null && late != null) {
             if (keys.sets() > 1) {
                 overflow.add(key, new Tuple(AttributeValue.of(set)));
             }
             overflow.add(key, row);
-            return;
+            return null;
         } else if (group == null) {
             group = start(key);
         }
@@ -121,6 +126,7 @@ final class GroupTable implements Cursor<Row> {
                 aggregations[i].add(group.accumulators[i], row);
             }
         }
+        return group;
     }
 
     /** For each group a tuple of its keys, and then the states of its accumulators. Nothing may have overflown. */

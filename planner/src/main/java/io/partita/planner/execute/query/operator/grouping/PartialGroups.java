@@ -1,5 +1,6 @@
 package io.partita.planner.execute.query.operator.grouping;
 
+import io.partita.engine.api.encoding.EncodedColumns;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
@@ -7,6 +8,8 @@ import io.partita.planner.model.expression.Tuple;
 import io.partita.planner.model.plan.AggregateCall;
 import io.partita.planner.model.session.Execution;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Aggregates a part of the rows of a GROUP BY. {@link Grouping#merge} makes the groups of the states of all parts. For
@@ -14,9 +17,14 @@ import java.util.List;
  */
 public final class PartialGroups {
     private final GroupTable table;
+    private final List<Scalar> keys;
+    private final List<AggregateCall> calls;
+    private @Nullable PrimitiveGroups primitives;
 
     /** @param memory counts what the groups hold; the caller ends the part before that is too much */
     public PartialGroups(List<Scalar> keys, List<AggregateCall> calls, Arguments arguments, Execution memory) {
+        this.keys = keys;
+        this.calls = calls;
         this.table = new GroupTable(
                 GroupKeys.of(keys, List.of(), arguments),
                 calls.stream().map(call -> new Aggregation(call, arguments)).toList(),
@@ -30,11 +38,23 @@ public final class PartialGroups {
     }
 
     public void add(Row row) {
-        table.add(row);
+        Accumulator[] group = table.addInMemory(row);
+        if (primitives != null) {
+            primitives.learn(group);
+        }
+    }
+
+    /** Returns what takes rows without decoding them, or null. {@link PrimitiveGroups#of} explains the parameters. */
+    public @Nullable PrimitiveGroups overColumns(EncodedColumns columns, ToIntFunction<Scalar> places) {
+        primitives = PrimitiveGroups.of(keys, calls, columns, places);
+        return primitives;
     }
 
     /** A tuple for each group, in the order of their first rows: its keys, and then the state of each call. */
     public List<Tuple> states() {
+        if (primitives != null) {
+            primitives.flush();
+        }
         return table.states();
     }
 }

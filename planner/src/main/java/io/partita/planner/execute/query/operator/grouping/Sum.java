@@ -44,6 +44,11 @@ final class Sum implements Accumulator.Reversible, Accumulator.Mergeable {
         }
     }
 
+    void addAll(BigDecimal total, long numbers) {
+        count += numbers;
+        plus(total);
+    }
+
     /** Counts and amounts of money are added in a long, which makes no garbage. */
     private void plus(BigDecimal number) {
         if ((number.scale() > scale && number.scale() < POWERS.length) || Math.abs(small) > MOST) {

@@ -1,0 +1,100 @@
+package io.partita.engine.api.encoding;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.Numbers;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.stream.LongStream;
+
+/** Reads attributes of one stored item after another as primitive values, without allocating. For one thread. */
+public final class EncodedColumns {
+    /** A fixed-point number counts units of this decimal place. */
+    public static final int SCALE = 4;
+
+    /** Fixed-point numbers are less than this in magnitude, so that the sum of two never overflows. */
+    public static final long BOUND = 1_000_000_000_000_000_000L;
+
+    public static final long NOT_FIXED = Long.MIN_VALUE;
+
+    /** The number of words that {@link #copyWords} writes. */
+    public static final int WORDS = 3;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long[] POWERS =
+            LongStream.iterate(1, power -> 10 * power).limit(19).toArray();
+
+    private final ItemShape shape;
+    private final int[] starts;
+    private final int[] lengths;
+    private byte[] bytes = {};
+
+    public EncodedColumns(ItemShape shape) {
+        this.shape = shape;
+        this.starts = new int[shape.size()];
+        this.lengths = new int[shape.size()];
+    }
+
+    public ItemShape shape() {
+        return shape;
+    }
+
+    /** Returns false if the item has to be decoded, because it is not encoded or has an unusual directory. */
+    public boolean moveTo(Item item) {
+        if (item instanceof EncodedItem encoded && encoded.locate(shape, starts, lengths)) {
+            bytes = encoded.bytes();
+            return true;
+        }
+        return false;
+    }
+
+    /** Whether the attribute at a place of the shape is absent or NULL. */
+    public boolean isNull(int place) {
+        return lengths[place] == 0 || bytes[starts[place]] == ValueEncoding.NULL;
+    }
+
+    /** Returns a number in fixed point, or {@link #NOT_FIXED} for another type and for a number that does not fit exactly. */
+    public long fixedPoint(int place) {
+        int start = starts[place];
+        if (lengths[place] < 3 || bytes[start] != ValueEncoding.NUMBER) {
+            return NOT_FIXED;
+        }
+        long digits = NumberEncoding.shortDigits(bytes, start + 1, start + lengths[place]);
+        return digits == NumberEncoding.NOT_SHORT
+                ? NOT_FIXED
+                : fixedPoint(digits, NumberEncoding.shortScale(bytes, start + 1));
+    }
+
+    /** Converts a decoded value likewise. */
+    public static long fixedPoint(AttributeValue value) {
+        return value instanceof AttributeValue.NumberValue number && Numbers.isShort(number.value())
+                ? fixedPoint(Numbers.digits(number.value()), number.value().scale())
+                : NOT_FIXED;
+    }
+
+    private static long fixedPoint(long digits, int scale) {
+        int zeros = SCALE - scale;
+        return zeros >= 0 && zeros < POWERS.length && Math.abs(digits) < POWERS[POWERS.length - 1 - zeros]
+                ? digits * POWERS[zeros]
+                : NOT_FIXED;
+    }
+
+    /** Copies the bytes of a value, padded with zeros, or returns false if they are too many. Values with the same words are equal. */
+    public boolean copyWords(int place, long[] target, int at) {
+        int left = lengths[place];
+        if (left > WORDS * Long.BYTES) {
+            return false;
+        }
+        for (int word = 0, end = starts[place]; word < WORDS; word++) {
+            int count = Math.min(left, Long.BYTES);
+            end += count;
+            left -= count;
+            // The word ends with the value, because the header and the directory precede it, and nothing need follow.
+            target[at + word] =
+                    count == 0 ? 0 : (long) LONGS.get(bytes, end - Long.BYTES) >>> (Byte.SIZE * (Long.BYTES - count));
+        }
+        return true;
+    }
+}

@@ -1,0 +1,83 @@
+package io.partita.planner.execute.query.reduction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.engine.api.encoding.EncodedColumns;
+import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
+import io.partita.engine.api.reduction.ColumnPage;
+import io.partita.planner.model.expression.AggregateFunction;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.SourceName;
+import io.partita.planner.model.plan.AggregateCall;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class PageRunTest {
+    private static final int ITEMS = 2_000;
+
+    private static final class CountingPage implements ColumnPage {
+        private final EncodedColumns columns = new EncodedColumns(new ItemShape(List.of("region", "amount")));
+        private int taken;
+        private int decoded;
+
+        private Item item() {
+            return ItemEncoding.decode(ItemEncoding.encode(new ShapedItem(
+                    columns.shape(),
+                    new AttributeValue[] {AttributeValue.of("region " + taken % 10), AttributeValue.of(2)})));
+        }
+
+        @Override
+        public EncodedColumns columns() {
+            return columns;
+        }
+
+        @Override
+        public boolean peek() {
+            return columns.moveTo(item());
+        }
+
+        @Override
+        public void skip() {
+            taken++;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return taken < ITEMS;
+        }
+
+        @Override
+        public Item next() {
+            Item item = item().select(columns.shape());
+            taken++;
+            decoded++;
+            return item;
+        }
+    }
+
+    @Test
+    void aLongPageDecodesItsBeginningAndOneRowOfEachGroup() {
+        PagePlan plan = new PagePlan(
+                List.of(new PagePlan.Computing(
+                        List.of(new Scalar.Attribute(Path.of("amount")), new Scalar.Attribute(Path.of("region"))))),
+                new PagePlan.GroupStates(
+                        List.of(new Scalar.Column(1)),
+                        List.of(new AggregateCall(
+                                AggregateFunction.SUM,
+                                List.of(new SourceName("amount").around(new Scalar.Column(0))),
+                                false,
+                                null,
+                                List.of()))));
+        CountingPage page = new CountingPage();
+        PageResult result = new PageRun(plan, Arguments.NONE).run(page, () -> true);
+        assertThat(result.counts()).containsExactly((long) ITEMS, (long) ITEMS);
+        assertThat(result.rows()).hasSize(10).extracting(row -> row.get("1")).containsOnly(AttributeValue.of(400));
+        assertThat(page.decoded).isEqualTo(127 + 10);
+    }
+}

@@ -1,0 +1,111 @@
+package io.partita.tck.sql.metamorphic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.Seeds;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Reports that read stored bytes give the rows of those that decode each item. */
+final class PrimitiveReportsTest {
+    private static final List<String> NUMBERS = List.of(
+            "0",
+            "1",
+            "-1",
+            "7",
+            "100",
+            "2.5",
+            "-0.0001",
+            "0.00001",
+            "99999999999999",
+            "-99999999999999.99",
+            "100000000000000",
+            "1E+30",
+            "12345678901234567890.5",
+            "NULL",
+            "MISSING");
+    private static final List<String> KEYS = List.of(
+            "''",
+            "'a'",
+            "'1'",
+            "1",
+            "1.5",
+            "TRUE",
+            "NULL",
+            "MISSING",
+            "'ünï'",
+            "[1]",
+            "'123456'",
+            "'1234567'",
+            "'1234567890123456789012'",
+            "'1234567890123456789013'",
+            "'12345678901234567890123'");
+    private static final List<String> QUERIES = List.of(
+            "SELECT k, COUNT(*), COUNT(n), SUM(n), AVG(m), MIN(n), MAX(m) FROM $ GROUP BY k",
+            "SELECT n, g, COUNT(k), SUM(m), MAX(id) FROM $ GROUP BY n, g",
+            "SELECT COUNT(DISTINCT k), SUM(DISTINCT n), SUM(big), AVG(big), COUNT(*) FROM $",
+            "SELECT g, COUNT(DISTINCT n), MIN(m), MIN(note) FROM $ WHERE m > -1 GROUP BY g",
+            "SELECT g, SUM(k) FROM $ GROUP BY g",
+            "SELECT id, SUM(n) FROM $ GROUP BY id",
+            "SELECT id FROM $ WHERE n = 7 AND m <= 2.5",
+            "SELECT id FROM $ WHERE n > 0 AND n < 1",
+            "SELECT id FROM $ WHERE n >= -0.0001 AND m BETWEEN 1 AND 100",
+            "SELECT id FROM $ WHERE n > 99999999999999 OR m < 0",
+            "SELECT id FROM $ WHERE k >= 1 AND n <> 1");
+
+    private final Random random = new Random(Seeds.one());
+
+    private String any(List<String> values) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    private String item(int id) {
+        return "{'p': 1, 'id': %d, 'k': %s, 'g': %d, 'n': %s, 'note': '%s', 'big': 99999999999999, 'm': %s}"
+                .formatted(
+                        id, any(KEYS), random.nextInt(40), any(NUMBERS), "x".repeat(random.nextInt(140)), any(NUMBERS))
+                .replaceAll(", '\\w': MISSING", "");
+    }
+
+    private static List<String> rows(Statement statement, String query) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (ResultSet result = statement.executeQuery(query)) {
+            while (result.next()) {
+                for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                    rows.add(result.getString(column));
+                }
+            }
+        }
+        return rows;
+    }
+
+    @Test
+    void groupsAndFiltersAgreeOnValuesOfEveryKind() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE facts (p NUMBER PARTITION KEY, id NUMBER SORT KEY)");
+            for (int id = 0; id < 2_000; id += 100) {
+                statement.execute(IntStream.range(id, id + 100)
+                        .mapToObj(this::item)
+                        .collect(Collectors.joining(", ", "INSERT /*+ STORED */ INTO facts VALUE [", "]")));
+            }
+            for (String query : QUERIES) {
+                assertThat(rows(statement, query.replace("$", "facts")))
+                        .as(query)
+                        .isNotEmpty()
+                        .isEqualTo(rows(
+                                statement,
+                                "WITH decoded AS MATERIALIZED (SELECT id, k, g, n, m, note, big FROM facts) "
+                                        + query.replace("$", "decoded")));
+            }
+        }
+    }
+}
