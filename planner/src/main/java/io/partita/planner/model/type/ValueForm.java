@@ -155,8 +155,7 @@ public record ValueForm(
     }
 
     public String padded(String text) {
-        return type == SqlType.STRING
-                ? text + " ".repeat(Math.max(0, size - text.codePointCount(0, text.length())))
-                : text;
+        int blanks = type == SqlType.STRING ? size - text.codePointCount(0, text.length()) : 0;
+        return blanks > 0 ? text.concat(" ".repeat(blanks)) : text;
     }
 }

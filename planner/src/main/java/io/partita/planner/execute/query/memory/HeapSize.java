@@ -33,6 +33,7 @@ public final class HeapSize {
     private static final int DECIMAL = 40;
     private static final int BIG_INTEGER = 72;
     private static final int LONG_DIGITS = 18;
+    private static final int SHORT_TEXT = 32;
 
     /** With the unmodifiable wrapper and the views. */
     private static final int LIST = 48;
@@ -123,11 +124,19 @@ public final class HeapSize {
 
     /** A string has one byte for each char, unless a char needs two. */
     private static long text(String text) {
+        return STRING + array((isCompact(text) ? 1L : 2L) * text.length());
+    }
+
+    private static boolean isCompact(String text) {
+        if (text.length() > SHORT_TEXT) {
+            // The JDK knows the number of code points without counting only if it holds a byte for each character.
+            return text.codePoints().spliterator().getExactSizeIfKnown() >= 0;
+        }
         int bits = 0;
         for (int i = 0; i < text.length(); i++) {
             bits |= text.charAt(i);
         }
-        return STRING + array((bits > 0xff ? 2L : 1L) * text.length());
+        return bits <= 0xff;
     }
 
     private static long number(BigDecimal number) {

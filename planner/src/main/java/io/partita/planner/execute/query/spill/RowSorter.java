@@ -49,11 +49,8 @@ public final class RowSorter implements Cursor<Row> {
             @Nullable AttributeValue[] keys,
             long number,
             Row row,
-            @Nullable Cursor<Row> rest) {
-        long heapBytes() {
-            return HeapSize.of(row) + HeapSize.beside(row, keys);
-        }
-    }
+            @Nullable Cursor<Row> rest,
+            long heapBytes) {}
 
     /** @param kept how many of the first rows are wanted; more may come */
     public RowSorter(Comparator<@Nullable AttributeValue[]> keyOrder, long kept, MemoryBound memory) {
@@ -83,7 +80,9 @@ public final class RowSorter implements Cursor<Row> {
         if (memory.isFull()) {
             writeRun();
         }
-        SortedRow added = new SortedRow(keys, count++, memory.compact(row), null);
+        Row compact = memory.compact(row);
+        SortedRow added =
+                new SortedRow(keys, count++, compact, null, HeapSize.of(compact) + HeapSize.beside(compact, keys));
         memory.add(added.heapBytes());
         (top == null ? held : top).add(added);
     }
@@ -168,7 +167,7 @@ public final class RowSorter implements Cursor<Row> {
 
     private static void readHead(Cursor<Row> run, long number, Queue<SortedRow> heads) {
         if (run.next() instanceof Tuple keys) {
-            heads.add(new SortedRow(keys.values(), number, Objects.requireNonNull(run.next()), run));
+            heads.add(new SortedRow(keys.values(), number, Objects.requireNonNull(run.next()), run, 0));
         }
     }
 

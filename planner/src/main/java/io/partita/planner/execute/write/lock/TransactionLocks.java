@@ -167,7 +167,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         List<Lock> missing = new ArrayList<>();
         boolean holdsAny = !undoable.isEmpty() || !recorded.isEmpty();
         for (Lock lock : wanted) {
-            if (holdsAny && (undoable.contains(lock) || recorded.contains(lock))) {
+            if (holdsAny && (undoable.contains(lock) || recorded.contains(lock) || isCovered(lock))) {
                 onTaken.accept(lock);
             } else {
                 missing.add(lock);
@@ -186,6 +186,18 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
             hasQueues = false;
             return null;
         }
+    }
+
+    /** A row that it has kept FOR UPDATE needs no further lock for a write, because a kept lock outlasts those of writes. */
+    private boolean isCovered(Lock lock) {
+        if (lock.key() != null && !lock.isKept() && !kept.isEmpty()) {
+            for (Lock held : kept.getOrDefault(strongest(lock), Set.of())) {
+                if (held.mode() == LockMode.FOR_UPDATE) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     private synchronized void note(Lock lock) {
