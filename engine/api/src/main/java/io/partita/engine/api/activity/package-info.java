@@ -1,4 +1,8 @@
-/** Questions to the registries of sessions, and their way between processes. Start at {@link io.partita.engine.api.activity.ActivityRequest}. */
+/**
+ * Questions to the registries of sessions, and their way between processes.
+ *
+ * <p>Start at {@link io.partita.engine.api.activity.ActivityRequest}.
+ */
 @NullMarked
 package io.partita.engine.api.activity;
 
