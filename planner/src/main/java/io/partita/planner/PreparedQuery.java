@@ -113,7 +113,7 @@ public final class PreparedQuery {
      * they are compared as literals of those types are.
      */
     public void setTimeParameters(Map<Integer, SqlType> types) {
-        if (!types.equals(times)) {
+        if (types.isEmpty() ? !times.isEmpty() : !types.equals(times)) {
             times = Map.copyOf(types);
             catalogVersion = OUTDATED;
         }

@@ -26,6 +26,9 @@ final class PortalRows implements AutoCloseable {
 
     private static final long TYPING_BYTES = 1 << 20;
 
+    /** Shorter texts cannot make a row too large, so they are not measured exactly. */
+    private static final int SHORT_TEXT = 256;
+
     private final RowCursor cursor;
     private final Execution execution;
     private final boolean follows;
@@ -48,7 +51,7 @@ final class PortalRows implements AutoCloseable {
     /** Takes the fields from the cursor, and from its first rows. */
     void findFields(ResultShapes shapes) throws SQLException {
         fields = shapes.of(cursor.columns());
-        if (follows || fields.stream().allMatch(ResultField::isTyped)) {
+        if (follows || areFieldsTyped()) {
             return;
         }
         for (long bytes = 0; ahead.size() < TYPING_ROWS && bytes < TYPING_BYTES && advance(); ) {
@@ -60,6 +63,15 @@ final class PortalRows implements AutoCloseable {
                         ? fields.get(i)
                         : fields.get(i).typedBy(ahead.stream().map(row -> row[i])))
                 .toList();
+    }
+
+    private boolean areFieldsTyped() {
+        for (ResultField field : fields) {
+            if (!field.isTyped()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Keeps to an earlier description. The columns of {@code *} depend on the items of a document table, so they are found by name. */
@@ -122,7 +134,10 @@ final class PortalRows implements AutoCloseable {
         for (int i = 0; i < row.length; i++) {
             int column = columns == null ? i : columns[i];
             row[i] = column < 0 ? null : cursor.value(column);
-            bytes += HeapSize.of(row[i]);
+            bytes += row[i] instanceof AttributeValue.StringValue text
+                            && text.value().length() <= SHORT_TEXT
+                    ? text.value().length()
+                    : HeapSize.of(row[i]);
             SessionLimits.checkRow(bytes);
         }
         return row;

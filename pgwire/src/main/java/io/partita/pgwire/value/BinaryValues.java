@@ -37,6 +37,9 @@ final class BinaryValues {
     private BinaryValues() {}
 
     static byte[] write(String text, PostgresqlType type) {
+        if (type == PostgresqlType.TEXT || type == PostgresqlType.VARCHAR || type == PostgresqlType.BPCHAR) {
+            return text.getBytes(UTF_8);
+        }
         ByteBuffer fixed = ByteBuffer.allocate(Math.max(0, type.length()));
         ByteBuffer bytes = switch (type) {
             case BOOL -> fixed.put((byte) (text.equals("t") ? 1 : 0));

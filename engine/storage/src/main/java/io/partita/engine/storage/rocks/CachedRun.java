@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** All entries of a range of keys, as they have been since some change. Only the record of its use ever changes. */
+/** All entries of a range of keys, as they have been since some change. Its entries never change. */
 final class CachedRun {
     /** What the arrays and the cache take for an entry and for a run, besides keys and values. */
     static final int ENTRY_OVERHEAD_BYTES = 28;
@@ -32,6 +32,12 @@ final class CachedRun {
 
     private final int[] keyStarts;
     private final long bytes;
+
+    /** The run before its last change, while that is recent. */
+    volatile @Nullable Former former;
+
+    /** An earlier version of a run, which the database had up to a sequence number of RocksDB. */
+    record Former(CachedRun run, long untilSequence) {}
 
     /** By the clock of the cache. */
     volatile long usedAt;
@@ -77,11 +83,7 @@ final class CachedRun {
     CachedRun(CachedRun before, byte[] key, byte @Nullable [] value, long change) {
         int at = before.lowerBound(key);
         int count = before.values.length;
-        int removed = at < count
-                        && Arrays.equals(
-                                before.keys, before.keyStarts[at], before.keyStarts[at + 1], key, 0, key.length)
-                ? 1
-                : 0;
+        int removed = before.hasKeyAt(at, key) ? 1 : 0;
         int added = value == null ? 0 : 1;
         int growth = added - removed;
         this.from = before.from;
@@ -112,6 +114,16 @@ final class CachedRun {
 
     long bytes() {
         return bytes;
+    }
+
+    /** Returns the value of a key in its range, or null if there is none. */
+    byte @Nullable [] get(byte[] key) {
+        int at = lowerBound(key);
+        return hasKeyAt(at, key) ? values[at] : null;
+    }
+
+    private boolean hasKeyAt(int index, byte[] key) {
+        return index < values.length && Arrays.equals(keys, keyStarts[index], keyStarts[index + 1], key, 0, key.length);
     }
 
     byte[] key(int index) {

@@ -21,6 +21,7 @@ final class LazyEntries implements OrderedStore.Entries {
 
     private final RangeCache cache;
     private final long written;
+    private final long sequence;
     private final OrderedReads state;
     private final boolean descending;
 
@@ -43,10 +44,11 @@ final class LazyEntries implements OrderedStore.Entries {
 
     private byte[] gapEnd = {};
 
-    /** @param written {@link RangeCache#written} before the state was frozen */
-    LazyEntries(RangeCache cache, long written, OrderedReads state, byte[] from, byte[] to, boolean descending) {
+    LazyEntries(
+            RangeCache cache, RocksSnapshot snapshot, OrderedReads state, byte[] from, byte[] to, boolean descending) {
         this.cache = cache;
-        this.written = written;
+        this.written = snapshot.written;
+        this.sequence = snapshot.sequence;
         this.state = state;
         this.from = from;
         this.to = to;
@@ -74,7 +76,8 @@ final class LazyEntries implements OrderedStore.Entries {
 
     private CachedRun nextRun() {
         if (gap == null) {
-            CachedRun known = descending ? cache.findBefore(to, written) : cache.find(from, written);
+            CachedRun known =
+                    descending ? cache.findBefore(to, written, sequence) : cache.find(from, written, sequence);
             if (known != null) {
                 return known;
             }

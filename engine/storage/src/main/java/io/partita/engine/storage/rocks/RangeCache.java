@@ -2,7 +2,9 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.WriteBatch;
 import io.partita.engine.storage.key.KeyOrder;
+import java.util.ArrayDeque;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A reader notes the number of the last change that was completely written, and then fixes its state.
  *   <li>It may leave a run if no later change in the log touches the run. The run then has that number.
  *   <li>It may use a run whose number is not above its own: the run has been the same from before its state until now.
+ *   <li>A snapshot may use a former version of a run, if its sequence number shows that it lacks the changes since.
+ *       So a run stays of use while a commit to it is being synced.
  * </ol>
  *
  * <p>A full cache takes a run only in the place of runs that were not used for long. So a scan of more than it can
@@ -34,6 +38,9 @@ final class RangeCache {
 
     /** Each change copies a part of its run. After so many without a reader, reading the run again is cheaper. */
     private static final int MOST_UNREAD_CHANGES = 32;
+
+    /** So many of the latest changed runs keep their former versions. */
+    private static final int KEPT_VERSIONS = 128;
 
     private final long maxBytes;
     /** By their first keys. They do not overlap. */
@@ -50,6 +57,11 @@ final class RangeCache {
     private final byte[] @Nullable [] changedTo = new byte[LOGGED_CHANGES][];
     /** The bytes that long walks have read. */
     private final AtomicLong clock = new AtomicLong();
+
+    private final Queue<CachedRun> withFormer = new ArrayDeque<>();
+
+    /** The sequence number of the database before the batch that is being applied. */
+    private long sequenceBefore;
 
     private long logged;
     private volatile long written;
@@ -69,35 +81,48 @@ final class RangeCache {
     /** The run that holds a key and shows the state of a reader, or null. */
     @Nullable
     CachedRun find(byte[] key, long state) {
+        return find(key, state, Long.MAX_VALUE);
+    }
+
+    /** Finds a run for a snapshot with a sequence number, which may also take a former version. */
+    @Nullable
+    CachedRun find(byte[] key, long state, long sequence) {
         CachedRun run = byFirstKey.get(new RowKey(key));
         if (run == null) {
             Map.Entry<byte[], CachedRun> before = runs.floorEntry(key);
             run = before == null ? null : before.getValue();
         }
-        return run == null || !run.reaches(key) ? null : use(run, state);
+        return run == null || !run.reaches(key) ? null : use(run, state, sequence);
     }
 
     /** The run that holds what comes right before a key and shows the state of a reader, or null. */
     @Nullable
-    CachedRun findBefore(byte[] key, long state) {
+    CachedRun findBefore(byte[] key, long state, long sequence) {
         CachedRun ending = byEnd.get(new RowKey(key));
         if (ending != null) {
-            return use(ending, state);
+            return use(ending, state, sequence);
         }
         Map.Entry<byte[], CachedRun> before = runs.lowerEntry(key);
-        return before == null || KeyOrder.compare(before.getValue().to, key) < 0 ? null : use(before.getValue(), state);
+        return before == null || KeyOrder.compare(before.getValue().to, key) < 0
+                ? null
+                : use(before.getValue(), state, sequence);
     }
 
-    private @Nullable CachedRun use(CachedRun run, long state) {
-        if (run.since > state) {
-            return null;
+    private @Nullable CachedRun use(CachedRun run, long state, long sequence) {
+        CachedRun version = run;
+        while (version.since > state) {
+            CachedRun.Former former = version.former;
+            if (former == null || former.untilSequence() < sequence) {
+                return null;
+            }
+            version = former.run();
         }
         long now = clock.get();
         if (run.usedAt != now) {
             run.usedAt = now;
         }
         run.unreadChanges = 0;
-        return run;
+        return version;
     }
 
     /** Where the next run after a key begins, or null. */
@@ -204,8 +229,13 @@ final class RangeCache {
                         : to.length == 0 || KeyOrder.compare(to, run.from) > 0);
     }
 
-    /** Applies a batch that is about to be written. No reader uses a changed run before {@link #end}. */
-    synchronized void begin(WriteBatch batch) {
+    /**
+     * Applies a batch that is about to be written. No reader uses a changed run before {@link #end}.
+     *
+     * @param sequence the latest sequence number of the database
+     */
+    synchronized void begin(WriteBatch batch, long sequence) {
+        sequenceBefore = sequence;
         for (WriteBatch.Change change : batch.changes()) {
             boolean isRange = change.kind() == WriteBatch.Kind.DELETE_RANGE;
             change(change.key(), isRange ? change.operand() : null, isRange ? null : change.operand());
@@ -245,7 +275,18 @@ final class RangeCache {
             addJoined(changed);
         } else {
             bytes -= run.bytes();
+            keepFormer(run, changed);
             put(changed);
+        }
+    }
+
+    private void keepFormer(CachedRun run, CachedRun changed) {
+        if (run.bytes() <= 2 * CachedEntries.RUN_BYTES) {
+            changed.former = new CachedRun.Former(run, sequenceBefore);
+            withFormer.add(changed);
+        }
+        if (withFormer.size() > KEPT_VERSIONS) {
+            withFormer.remove().former = null;
         }
     }
 

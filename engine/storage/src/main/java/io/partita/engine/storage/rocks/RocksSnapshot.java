@@ -22,6 +22,9 @@ final class RocksSnapshot {
     /** {@link RangeCache#written} before the snapshot. */
     final long written;
 
+    /** RocksDB's number of the last change that the snapshot shows. */
+    final long sequence;
+
     /** Valid only within {@link #read}. */
     final ReadOptions options;
 
@@ -41,6 +44,7 @@ final class RocksSnapshot {
         this.written = ranges.written();
         this.database = database;
         this.snapshot = database.getSnapshot();
+        this.sequence = snapshot.getSequenceNumber();
         this.options = new ReadOptions().setSnapshot(snapshot);
         this.walks = walks;
     }

@@ -58,7 +58,7 @@ final class RocksState implements OrderedStore.State {
     @Override
     public OrderedStore.Entries lazyRange(byte[] from, byte[] to, boolean descending) {
         checkOpen();
-        return new LazyEntries(store.ranges(), snapshot.written, this, from, to, descending);
+        return new LazyEntries(store.ranges(), snapshot, this, from, to, descending);
     }
 
     private void checkOpen() {

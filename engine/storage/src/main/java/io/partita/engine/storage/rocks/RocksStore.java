@@ -134,10 +134,12 @@ public final class RocksStore implements UnloggedStore {
             return cached;
         }
         long stamp = rows.stamp(row);
-        byte @Nullable [] value = read(database -> database.get(row.bytes()));
-        if (value != null) {
-            rows.offer(row, value, stamp);
+        if (rows.isAbsent(row, stamp)) {
+            return null;
         }
+        CachedRun run = ranges.find(row.bytes(), ranges.written());
+        byte @Nullable [] value = run == null ? read(database -> database.get(row.bytes())) : run.get(row.bytes());
+        rows.offer(row, value, stamp);
         return value;
     }
 
@@ -154,28 +156,28 @@ public final class RocksStore implements UnloggedStore {
         RowKey[] asked = new RowKey[keys.size()];
         List<byte @Nullable []> values = new ArrayList<>(asked.length);
         List<byte[]> missing = new ArrayList<>();
+        int[] places = new int[asked.length];
         for (int i = 0; i < asked.length; i++) {
             asked[i] = new RowKey(keys.get(i));
             values.add(rows.get(asked[i]));
-            if (!RowCache.isUnchanged(rows.stamp(asked[i]), noted)) {
+            long stamp = rows.stamp(asked[i]);
+            if (!RowCache.isUnchanged(stamp, noted)) {
                 return null;
-            } else if (values.get(i) == null) {
+            } else if (values.get(i) == null && !rows.isAbsent(asked[i], stamp)) {
+                places[missing.size()] = i;
                 missing.add(keys.get(i));
             }
         }
         List<byte @Nullable []> read =
                 missing.isEmpty() ? List.of() : read(database -> BatchLookup.values(database, missing));
-        for (int i = 0, next = 0; next < read.size(); i++) {
-            if (values.get(i) == null) {
-                byte[] value = read.get(next++);
-                long stamp = rows.stamp(asked[i]);
-                if (!RowCache.isUnchanged(stamp, noted)) {
-                    return null;
-                } else if (value != null) {
-                    rows.offer(asked[i], value, stamp);
-                }
-                values.set(i, value);
+        for (int i = 0; i < read.size(); i++) {
+            RowKey row = asked[places[i]];
+            long stamp = rows.stamp(row);
+            if (!RowCache.isUnchanged(stamp, noted)) {
+                return null;
             }
+            rows.offer(row, read.get(i), stamp);
+            values.set(places[i], read.get(i));
         }
         return values;
     }
@@ -279,9 +281,10 @@ public final class RocksStore implements UnloggedStore {
             recover(cause);
         }
         share(null);
+        long sequence = read(RocksDB::getLatestSequenceNumber);
         Set<RowKey> cached = rows.begin(batch);
-        shortRanges.cache().begin(batch);
-        ranges.begin(batch);
+        shortRanges.cache().begin(batch, sequence);
+        ranges.begin(batch, sequence);
         boolean written = false;
         try {
             write(batch, sync);

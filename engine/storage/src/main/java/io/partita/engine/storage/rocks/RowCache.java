@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +32,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Reads may come from any number of threads; commits come one at a time.
  */
 final class RowCache {
-    private static final int STRIPES = 1024;
+    private static final int STRIPES = 4096;
     /** What the cache and the two arrays take besides their contents. */
     private static final int ROW_OVERHEAD_BYTES = 120;
     /** Larger rows gain little by being cached. */
     private static final int MAX_ROW_BYTES = 64 << 10;
+
+    private static final int MAX_ABSENT_KEY_BYTES = 256;
+
+    /** A key had no row while its stripe had this number. */
+    private record Absence(RowKey key, long stamp) {}
+
+    /** The latest of each stripe. An insert looks for its key in the statement, and again in the commit. */
+    private final AtomicReferenceArray<@Nullable Absence> absences = new AtomicReferenceArray<>(STRIPES);
 
     private final Cache<RowKey, byte[]> rows;
     private final boolean enabled;
@@ -72,13 +81,23 @@ final class RowCache {
         return stamp <= (noted & ~1L);
     }
 
-    /** Leaves a row that was read from the database after the stamp was noted. */
-    void offer(RowKey key, byte[] value, long stamp) {
-        if (!enabled || (stamp & 1) != 0 || value.length > MAX_ROW_BYTES) {
+    /** Whether a key is known to have no row as long as it has this {@link #stamp}. */
+    boolean isAbsent(RowKey key, long stamp) {
+        Absence known = absences.get(stripe(key));
+        return known != null && known.stamp() == stamp && known.key().equals(key);
+    }
+
+    /** Leaves a row, or null for its absence, that was read after the stamp was noted. */
+    void offer(RowKey key, byte @Nullable [] value, long stamp) {
+        if (!enabled || (stamp & 1) != 0) {
             return;
         }
         int stripe = stripe(key);
-        rows.asMap().compute(key, (same, present) -> stripes.get(stripe) == stamp ? value : present);
+        if (value == null && key.bytes().length <= MAX_ABSENT_KEY_BYTES) {
+            absences.lazySet(stripe, new Absence(key, stamp));
+        } else if (value != null && value.length <= MAX_ROW_BYTES) {
+            rows.asMap().compute(key, (same, present) -> stripes.get(stripe) == stamp ? value : present);
+        }
     }
 
     /**

@@ -209,4 +209,51 @@ class RangeCacheTest {
             assertThat(store.ranges().find(key(0), store.ranges().written())).isNull();
         }
     }
+
+    @Test
+    void aSnapshotAndALookupTakeTheirVersionsFromMemory() {
+        try (RocksStore store = open(10_000_000)) {
+            fill(store, 0);
+            try (OrderedStore.State state = store.freeze()) {
+                byte[] old =
+                        rest(state.lazyRange(key(10), key(20), false)).get(1).array();
+                byte[] changed = key(1);
+                WriteBatch batch = new WriteBatch();
+                batch.put(key(10), changed);
+                batch.delete(key(11));
+                store.commitLazily(batch);
+                assertThat(rest(state.lazyRange(key(10), key(20), false)).get(1).array())
+                        .isSameAs(old);
+                assertThat(store.get(key(10))).isSameAs(changed);
+                assertThat(store.get(key(11))).isNull();
+            }
+        }
+    }
+
+    @Test
+    void snapshotsAndLookupsBesideAWriterSeeWholeBatches() throws Exception {
+        try (RocksStore store = open(10_000_000)) {
+            fill(store, 0);
+            CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+                for (int version = 1; version < 20_000; version++) {
+                    WriteBatch batch = new WriteBatch();
+                    batch.put(key(3), key(version));
+                    batch.put(key(KEYS - 1), key(version));
+                    store.commitLazily(batch);
+                }
+            });
+            do {
+                try (OrderedStore.State state = store.freeze()) {
+                    assertThat(rest(state.lazyRange(key(0), key(9), false)))
+                            .isEqualTo(rest(state.range(key(0), key(9), false)));
+                }
+                assertThat(IntStream.of(3, KEYS - 1, 3)
+                                .map(number ->
+                                        ByteBuffer.wrap(store.get(key(number))).getInt())
+                                .toArray())
+                        .isSorted();
+            } while (!writer.isDone());
+            writer.get();
+        }
+    }
 }

@@ -151,4 +151,19 @@ class RowCacheTest {
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
+
+    @Test
+    void knowsAnAbsenceUntilACommitBegins() {
+        cache.offer(key, null, cache.stamp(key));
+        assertThat(cache.isAbsent(key, cache.stamp(key))).isTrue();
+        assertThat(cache.isAbsent(other, cache.stamp(other))).isFalse();
+        long early = cache.stamp(key);
+        WriteBatch batch = put("key", "new");
+        Set<RowKey> cached = cache.begin(batch);
+        cache.offer(key, null, cache.stamp(key));
+        assertThat(cache.isAbsent(key, cache.stamp(key))).isFalse();
+        cache.end(batch, cached);
+        cache.offer(key, null, early);
+        assertThat(cache.isAbsent(key, cache.stamp(key))).isFalse();
+    }
 }
