@@ -122,4 +122,12 @@ class ArchiveIT {
     private static String run(String lines) throws Exception {
         return TypedCommands.run(directory, lines, NAME);
     }
+
+    @Test
+    void theLauncherLimitsInliningOnlyForAServerThatWantsIt() throws Exception {
+        String flags = "JAVA_OPTS='-XX:+PrintCommandLineFlags -Dpartita.compiler=%s -version' partita %s 2>&1";
+        assertThat(run(flags.formatted("quick", "server"))).contains("FreqInlineSize=100");
+        assertThat(run(flags.formatted("full", "server"))).doesNotContain("FreqInlineSize");
+        assertThat(run(flags.formatted("quick", "sql"))).doesNotContain("FreqInlineSize");
+    }
 }

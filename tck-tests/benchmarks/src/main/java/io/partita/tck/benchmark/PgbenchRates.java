@@ -45,7 +45,7 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
                                                 "--pg-port=" + port),
                                         Stream.of(options))
                                 .toList())
-                .start();
+                .launch();
     }
 
     private static String initialize(Pgbench pgbench, int scale) throws Exception {

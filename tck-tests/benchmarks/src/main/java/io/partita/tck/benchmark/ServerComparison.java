@@ -111,7 +111,7 @@ final class ServerComparison {
         List<String> arguments = new ArrayList<>(List.of("server", "--data=" + data));
         arguments.addAll(List.of(options));
         return new ServingProcess(FreePorts.one(), Path.of(data + ".log"), arguments)
-                .start()
+                .launch()
                 .awaitReady();
     }
 

@@ -74,6 +74,27 @@ class RollingRestartTest {
         upgradeBesideTransactions(ReleasedJar.of("0.3.0"), true);
     }
 
+    @Test
+    @Tag("extended")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void noLockTimesOut() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            cluster.start();
+            try (LockingTransfers transfers = new LockingTransfers(cluster)) {
+                for (int node = 0; node < cluster.size(); node++) {
+                    transfers.awaitCommits(TRANSACTIONS);
+                    cluster.node(node).stop();
+                    cluster.node(node).awaitEnd();
+                    transfers.awaitCommits(TRANSACTIONS);
+                    cluster.node(node).start();
+                    cluster.awaitReady(node);
+                }
+                transfers.awaitCommits(TRANSACTIONS);
+                assertThat(transfers.finish()).noneMatch(failure -> failure.startsWith("55P03"));
+            }
+        }
+    }
+
     private void upgradeBesideTransactions(String jar, boolean hasSnapshots) throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             install(cluster, jar);

@@ -1,0 +1,97 @@
+package io.partita.faults.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.partita.tck.fixtures.Eventually;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Clients that move money between a few accounts, which they lock in order with {@code FOR UPDATE}. */
+final class LockingTransfers implements AutoCloseable {
+    private static final int ACCOUNTS = 6;
+
+    private final String url;
+    private final Set<String> failures = ConcurrentHashMap.newKeySet();
+    private final AtomicLong commits = new AtomicLong();
+    private final List<CompletableFuture<Void>> clients = new ArrayList<>();
+    private volatile boolean isStopped;
+
+    LockingTransfers(ProcessCluster cluster) throws SQLException {
+        this.url = cluster.patientUrlOfAll();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT)");
+            for (int id = 0; id < ACCOUNTS; id++) {
+                statement.execute("INSERT INTO accounts VALUES (" + id + ", 0)");
+            }
+        }
+        for (int node = 0; node < cluster.size(); node++) {
+            Random random = new Random(node);
+            String own = cluster.patientUrlOfOnly(node, (node + 1) % cluster.size()) + "&writeLocks=true";
+            clients.add(
+                    CompletableFuture.runAsync(() -> run(own, random), task -> new Thread(task, "transfers").start()));
+        }
+    }
+
+    private void run(String address, Random random) {
+        while (!isStopped) {
+            try (Connection connection = DriverManager.getConnection(address);
+                    Statement statement = connection.createStatement()) {
+                connection.setAutoCommit(false);
+                while (!isStopped) {
+                    int from = random.nextInt(ACCOUNTS - 1);
+                    add(statement, from, -1);
+                    add(statement, random.nextInt(from + 1, ACCOUNTS), 1);
+                    connection.commit();
+                    commits.incrementAndGet();
+                }
+            } catch (SQLException failure) {
+                failures.add(failure.getSQLState() + " " + failure.getMessage());
+            }
+        }
+    }
+
+    private static void add(Statement statement, int account, int amount) throws SQLException {
+        int balance = number(statement, "SELECT balance FROM accounts WHERE id = " + account + " FOR UPDATE");
+        statement.execute("UPDATE accounts SET balance = " + (balance + amount) + " WHERE id = " + account);
+    }
+
+    private static int number(Statement statement, String query) throws SQLException {
+        try (ResultSet row = statement.executeQuery(query)) {
+            assertThat(row.next()).isTrue();
+            return row.getInt(1);
+        }
+    }
+
+    void awaitCommits(int count) throws Exception {
+        long enough = commits.get() + count;
+        Eventually.holds(
+                () -> assertThat(commits).as("commits beside %s", failures).hasValueGreaterThanOrEqualTo(enough));
+    }
+
+    /** Stops the clients, checks that no money was lost, and returns the SQLSTATEs and messages of their failures. */
+    Set<String> finish() throws SQLException {
+        close();
+        try (Connection connection = DriverManager.getConnection(url + "&scanPolicy=allow");
+                Statement statement = connection.createStatement()) {
+            assertThat(number(statement, "SELECT SUM(balance) FROM accounts")).isZero();
+        }
+        return failures;
+    }
+
+    @Override
+    public void close() {
+        isStopped = true;
+        clients.forEach(CompletableFuture::join);
+    }
+}
