@@ -71,7 +71,7 @@ public final class RocksStore implements UnloggedStore {
         this.reserve = new DiskReserve(directory);
         this.rows = new RowCache(budget.rowCacheBytes());
         this.ranges = new RangeCache(budget.rangeCacheBytes());
-        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4));
+        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4), ranges);
         this.walks = new OpenWalks(directory.path());
     }
 

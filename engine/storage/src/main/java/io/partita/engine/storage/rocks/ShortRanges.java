@@ -11,14 +11,19 @@ import org.jspecify.annotations.Nullable;
  * RocksDB, whose creation and first seek cost more than all its entries. They have a {@link RangeCache} of their own,
  * because they would cut the runs of scans into pieces.
  */
-record ShortRanges(RangeCache cache) {
+record ShortRanges(RangeCache cache, RangeCache ofScans) {
     /**
-     * The entries of a range, or null if they are not cached.
+     * The entries of a range, or null if no run of either cache has them all.
      *
      * @param state {@link RangeCache#written} before the state of the reader was fixed
      */
     OrderedStore.@Nullable Entries find(byte[] from, byte[] to, long state) {
-        CachedRun run = to.length == 0 ? null : cache.find(from, state);
+        OrderedStore.Entries known = findIn(cache, from, to, state);
+        return known == null ? findIn(ofScans, from, to, state) : known;
+    }
+
+    private static OrderedStore.@Nullable Entries findIn(RangeCache runs, byte[] from, byte[] to, long state) {
+        CachedRun run = to.length == 0 ? null : runs.find(from, state);
         return run == null || KeyOrder.compare(to, run.to) > 0
                 ? null
                 : new RunEntries(run, run.lowerBound(from), run.lowerBound(to));
