@@ -358,6 +358,11 @@ public final class PreparedQuery {
             Outcome outcome = run(statement.withPlan(plain), parameters, arguments, execution, executor);
             if (failure.isDenial()) {
                 variants.keepPlain();
+            } else if (failure.code() == QueryErrorCode.SCAN_REFUSED) {
+                execution.warn(new Execution.Warning(
+                        Execution.Warning.PLAIN_PLAN,
+                        "the statement reads by the first columns of its keys, which may cost much more than the plan that was refused: "
+                                + failure.getMessage()));
             }
             return outcome;
         }

@@ -7,6 +7,8 @@ import io.partita.tck.fixtures.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -84,6 +86,21 @@ class ClusterDemoTest {
             CommandLine serving = PartitaCommand.commandLine().getSubcommands().get(command);
             assertThat(serving.getSubcommands().getOrDefault("demo", serving).getUsageMessage())
                     .contains(demo.exitValue() + " by kill");
+        }
+    }
+
+    @Test
+    void namesTheNodeWhosePortIsTaken() throws Exception {
+        int port = FreePorts.consecutive(23);
+        try (ServerSocket taken = new ServerSocket(port + 21, 1, InetAddress.getLoopbackAddress())) {
+            Process demo = new ProcessBuilder(
+                            ProcessTest.command("cluster", "demo", "--port=" + port, "--pg-port=" + (port + 20)))
+                    .redirectErrorStream(true)
+                    .start();
+            assertThat(new String(demo.getInputStream().readAllBytes(), UTF_8))
+                    .contains("node b has ended", String.valueOf(taken.getLocalPort()))
+                    .doesNotContain("Exception");
+            assertThat(demo.waitFor()).isEqualTo(1);
         }
     }
 

@@ -575,6 +575,9 @@ public final class Execution extends CallLimit {
         /** The registry of sessions lacks a node, some locks, or the session that was named. */
         public static final String UNSEEN_SESSIONS = "01P64";
 
+        /** The scan policy has refused the best plan, and another one has run. */
+        public static final String PLAIN_PLAN = "01P65";
+
         public static Warning withoutEffect(String words) {
             return new Warning(
                     WITHOUT_EFFECT, words.substring(0, Math.min(words.length(), 80)) + " has no effect in Partita");

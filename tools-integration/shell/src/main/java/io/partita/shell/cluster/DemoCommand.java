@@ -152,7 +152,7 @@ public final class DemoCommand implements Callable<Integer> {
                     options(node));
         }
         for (DemoNode node : nodes) {
-            node.awaitReady(PATIENCE);
+            node.awaitReady(PATIENCE, nodes);
             say(output, "Node " + node.name() + " is ready (process " + node.process() + ").");
         }
         DemoPorts.keep(directory, internal);
@@ -183,7 +183,7 @@ public final class DemoCommand implements Callable<Integer> {
             node.start(main(), arguments, options(node));
         }
         for (DemoNode node : nodes) {
-            node.awaitReady(PATIENCE);
+            node.awaitReady(PATIENCE, nodes);
             say(output, "Region " + node.name() + " is ready (process " + node.process() + ").");
         }
         say(output, "");
@@ -220,7 +220,7 @@ public final class DemoCommand implements Callable<Integer> {
     private void stop(Path directory) {
         nodes.forEach(DemoNode::stop);
         nodes.forEach(DemoNode::awaitEnd);
-        if (data == null) {
+        if (data == null && Files.exists(directory)) {
             TemporaryDirectory.remove(directory);
         }
     }

@@ -94,18 +94,20 @@ final class DemoNode {
         return directory.resolve(name + ".log");
     }
 
-    /** @throws IOException if it has ended, or is not ready in time */
-    void awaitReady(Duration patience) throws IOException, InterruptedException {
+    /** @throws IOException if one of all nodes has ended, or this one is not ready in time */
+    void awaitReady(Duration patience, List<DemoNode> all) throws IOException, InterruptedException {
         HttpClient client = HttpClient.newBuilder().connectTimeout(PROBE).build();
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + managementPort + "/ready"))
                 .timeout(PROBE)
                 .build();
         long start = System.nanoTime();
         while (!isReady(client, request)) {
-            Process started = process;
-            if (started == null || !started.isAlive()) {
-                throw new IOException("node " + name + " has ended: " + lastWords());
-            } else if (System.nanoTime() - start > patience.toNanos()) {
+            for (DemoNode node : all) {
+                if (node.process == null || !node.process.isAlive()) {
+                    throw new IOException("node " + node.name + " has ended: " + node.lastWords());
+                }
+            }
+            if (System.nanoTime() - start > patience.toNanos()) {
                 throw new IOException(
                         "node " + name + " was not ready after " + patience.toSeconds() + " s: " + lastWords());
             }

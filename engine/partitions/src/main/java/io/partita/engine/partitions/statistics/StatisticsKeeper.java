@@ -46,6 +46,11 @@ final class StatisticsKeeper {
 
     private static final long MOST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+    /** A sample of a large table lasts a second for so many of its rows, which bounds the share of the time that sampling takes. */
+    private static final long ROWS_A_SECOND = 2_000;
+
+    private static final long LARGE_ROWS = 50_000;
+
     private static final int CLOSING_SECONDS = 5;
 
     private final EngineParts engine;
@@ -113,7 +118,9 @@ final class StatisticsKeeper {
         boolean isUsable =
                 known != null && !state.isRenewalAsked && Math.abs(rows - known.rows()) <= Math.min(rows, known.rows());
         boolean isDue = !isUsable
-                || (known.isOutdatedBy(changes) && state.takesTurn(engine.host().nanoTime()));
+                || (known.isOutdatedBy(changes)
+                        && !isRecent(known)
+                        && state.takesTurn(engine.host().nanoTime()));
         if (!isDue || !state.isSampling.compareAndSet(false, true)) {
             return known;
         } else if (rows <= (isUsable ? RowSampler.MOST_ROWS : AWAITED_ROWS)
@@ -122,6 +129,12 @@ final class StatisticsKeeper {
         }
         inBackground(() -> sample(table.definition(), id, known));
         return known;
+    }
+
+    private boolean isRecent(TableStatistics sample) {
+        return sample.rows() > LARGE_ROWS
+                && engine.host().now().toEpochMilli() - sample.takenAt()
+                        < TimeUnit.SECONDS.toMillis(sample.rows() / ROWS_A_SECOND);
     }
 
     private @Nullable TableStatistics latest(int id, TableState state) {

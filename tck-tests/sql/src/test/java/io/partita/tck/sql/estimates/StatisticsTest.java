@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,6 +92,24 @@ class StatisticsTest {
                     + (call.contains("PARTITION") ? "host, id" : "id");
             assertThat(client.run(query + " LIMIT 500"))
                     .isEqualTo(client.run(query).subList(0, 500));
+        }
+    }
+
+    @Test
+    void aStatementSaysThatItsBestPlanWasRefused() throws SQLException {
+        try (Client client = new Client("jdbc:partita:mem:?scanLimitUnits=30")) {
+            for (String table : List.of("buyers", "sales", "lines")) {
+                client.run("CREATE TABLE " + table
+                        + " (shop INT, id INT, part INT, buyer INT, PRIMARY KEY (shop, id, part))");
+                client.run("INSERT INTO " + table + " SELECT 1, g, 1, g FROM GENERATE_SERIES(1, "
+                        + (table.equals("lines") ? 12_000 : 2_000) + ") g");
+            }
+            assertThat(client.run("""
+                    SELECT SUM((SELECT SUM(l.part) FROM sales s, lines l WHERE l.shop = s.shop AND l.id = s.id AND s.shop = b.shop AND s.buyer = b.id))
+                    FROM buyers b WHERE b.shop = 1""")).containsExactly("2000");
+            assertThat(Stream.iterate(client.statement().getWarnings(), Objects::nonNull, SQLWarning::getNextWarning)
+                            .map(SQLWarning::getSQLState))
+                    .contains("01P65");
         }
     }
 }
