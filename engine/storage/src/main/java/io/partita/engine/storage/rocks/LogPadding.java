@@ -26,7 +26,7 @@ final class LogPadding {
     private static final int PADDING_BYTES = 256 << 10;
 
     /** Zeros double what is written, which pays if this many syncs share them. */
-    private static final int LEAST_SYNCS = 16;
+    private static final int LEAST_SYNCS = 64;
 
     private final Path data;
 
