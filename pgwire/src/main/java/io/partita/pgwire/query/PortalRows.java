@@ -26,9 +26,6 @@ final class PortalRows implements AutoCloseable {
 
     private static final long TYPING_BYTES = 1 << 20;
 
-    /** Shorter texts cannot make a row too large, so they are not measured exactly. */
-    private static final int SHORT_TEXT = 256;
-
     private final RowCursor cursor;
     private final Execution execution;
     private final boolean follows;
@@ -134,10 +131,7 @@ final class PortalRows implements AutoCloseable {
         for (int i = 0; i < row.length; i++) {
             int column = columns == null ? i : columns[i];
             row[i] = column < 0 ? null : cursor.value(column);
-            bytes += row[i] instanceof AttributeValue.StringValue text
-                            && text.value().length() <= SHORT_TEXT
-                    ? text.value().length()
-                    : HeapSize.of(row[i]);
+            bytes += HeapSize.of(row[i]);
             SessionLimits.checkRow(bytes);
         }
         return row;
