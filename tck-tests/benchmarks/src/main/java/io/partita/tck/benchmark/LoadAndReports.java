@@ -28,7 +28,8 @@ record LoadAndReports(Report report, Path directory) {
     void run() throws Exception {
         int port = FreePorts.one();
         Path file = writeSales();
-        try (ServingProcess server = PgbenchRates.startServer(directory, port, "--pg-property=scanPolicy=allow");
+        try (ServingProcess server = PgbenchRates.server(directory, port, "--pg-property=scanPolicy=allow")
+                        .launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             try (Connection ours = DriverManager.getConnection(

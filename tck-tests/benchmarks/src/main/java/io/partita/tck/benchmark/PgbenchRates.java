@@ -4,7 +4,6 @@ import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.Pgbench;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
@@ -18,7 +17,7 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
     void run() throws Exception {
         int port = FreePorts.one();
         int scale = Math.max(1, settings.rows() / ROWS_PER_SCALE);
-        try (ServingProcess server = startServer(directory, port);
+        try (ServingProcess server = server(directory, port).launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             Pgbench ours = Pgbench.at(port);
@@ -32,20 +31,19 @@ record PgbenchRates(Settings settings, Report report, Path directory) {
         }
     }
 
-    /** Starts a durable server that speaks PostgreSQL's protocol at a port. */
-    static ServingProcess startServer(Path directory, int port, String... options) throws IOException {
+    /** Returns a durable server with PostgreSQL's protocol at a port, which the caller starts. */
+    static ServingProcess server(Path directory, int port, String... options) {
         return new ServingProcess(
-                        FreePorts.one(),
-                        directory.resolve("server.log"),
-                        Stream.concat(
-                                        Stream.of(
-                                                "server",
-                                                "--no-auth",
-                                                "--data=" + directory.resolve("data"),
-                                                "--pg-port=" + port),
-                                        Stream.of(options))
-                                .toList())
-                .launch();
+                FreePorts.one(),
+                directory.resolve("server.log"),
+                Stream.concat(
+                                Stream.of(
+                                        "server",
+                                        "--no-auth",
+                                        "--data=" + directory.resolve("data"),
+                                        "--pg-port=" + port),
+                                Stream.of(options))
+                        .toList());
     }
 
     private static String initialize(Pgbench pgbench, int scale) throws Exception {

@@ -20,7 +20,7 @@ record SysbenchRates(Settings settings, Report report, Path directory) {
         int port = FreePorts.one();
         int rows = 2 * settings.rows();
         List<String> options = List.of("--threads=8", "--table-size=" + rows);
-        try (ServingProcess server = PgbenchRates.startServer(directory, port);
+        try (ServingProcess server = PgbenchRates.server(directory, port).launch();
                 PostgreSqlServer peer = PostgreSqlServer.startDurable()) {
             server.awaitReady();
             Sysbench ours = new Sysbench(Pgbench.at(port).environment(), directory, options);
