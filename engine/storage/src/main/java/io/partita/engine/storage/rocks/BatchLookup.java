@@ -19,7 +19,7 @@ import org.rocksdb.Slice;
  */
 final class BatchLookup {
     /** A seek costs about as much as so many lookups of absent keys. */
-    private static final int KEYS_FOR_A_SEEK = 16;
+    private static final int KEYS_FOR_A_SEEK = 32;
 
     /** A seek gives up after so many tombstones. */
     private static final int MOST_SKIPPED = 64;

@@ -43,6 +43,7 @@ final class RangeCache {
     private static final int KEPT_VERSIONS = 128;
 
     private final long maxBytes;
+    private final boolean keepsFormer;
     /** By their first keys. They do not overlap. */
     private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(KeyOrder::compare);
 
@@ -58,6 +59,7 @@ final class RangeCache {
     /** The bytes that long walks have read. */
     private final AtomicLong clock = new AtomicLong();
 
+    private final RunCounts counts = new RunCounts();
     private final Queue<CachedRun> withFormer = new ArrayDeque<>();
 
     /** The sequence number of the database before the batch that is being applied. */
@@ -69,7 +71,9 @@ final class RangeCache {
     /** Before this time of the clock, no run can be old. */
     private volatile long nextSweep;
 
-    RangeCache(long maxBytes) {
+    /** @param keepsFormer whether its readers ask for former versions */
+    RangeCache(long maxBytes, boolean keepsFormer) {
+        this.keepsFormer = keepsFormer;
         this.maxBytes = maxBytes;
     }
 
@@ -199,6 +203,7 @@ final class RangeCache {
     private synchronized void add(CachedRun run) {
         run.usedAt = clock.get();
         put(run);
+        counts.add(run, 1);
     }
 
     private synchronized void put(CachedRun run) {
@@ -246,7 +251,7 @@ final class RangeCache {
         int at = (int) (logged++ % LOGGED_CHANGES);
         changedFrom[at] = from;
         changedTo[at] = to;
-        if (byFirstKey.isEmpty()) {
+        if (to == null && !counts.mayHold(from)) {
             return;
         }
         Map.Entry<byte[], CachedRun> before = runs.floorEntry(from);
@@ -281,7 +286,7 @@ final class RangeCache {
     }
 
     private void keepFormer(CachedRun run, CachedRun changed) {
-        if (run.bytes() <= 2 * CachedEntries.RUN_BYTES) {
+        if (keepsFormer && run.bytes() <= 2 * CachedEntries.RUN_BYTES) {
             changed.former = new CachedRun.Former(run, sequenceBefore);
             withFormer.add(changed);
         }
@@ -292,6 +297,7 @@ final class RangeCache {
 
     private synchronized void remove(CachedRun run) {
         runs.remove(run.from);
+        counts.add(run, -1);
         byFirstKey.remove(new RowKey(run.from));
         byEnd.remove(new RowKey(run.to));
         bytes -= run.bytes();

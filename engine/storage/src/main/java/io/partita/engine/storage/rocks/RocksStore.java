@@ -70,8 +70,8 @@ public final class RocksStore implements UnloggedStore {
         this.budget = budget;
         this.reserve = new DiskReserve(directory);
         this.rows = new RowCache(budget.rowCacheBytes());
-        this.ranges = new RangeCache(budget.rangeCacheBytes());
-        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4), ranges);
+        this.ranges = new RangeCache(budget.rangeCacheBytes(), true);
+        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4, false), ranges);
         this.walks = new OpenWalks(directory.path());
     }
 
