@@ -52,7 +52,7 @@ final class PageRun {
 
     private static final int ITEMS_BETWEEN_CHECKS = 64;
 
-    /** After so many items, a page is worth a table of primitive groups. */
+    /** After so many items, it pays to work on the stored bytes of a page. */
     private static final int LONG_PAGE = 128;
 
     private static final int PRIMITIVE_BATCH = 1_024;
@@ -74,7 +74,14 @@ final class PageRun {
     private final Consumer<Row> summary;
     private Runnable ending = () -> {};
     private long rowBytes;
-    private @Nullable PartialGroups grouped;
+    private @Nullable ColumnSummary overColumns;
+
+    /** Prepares the part of a summary that works on stored bytes. */
+    private interface ColumnSummary {
+        /** Returns a step that takes the item at hand or says that it has to be decoded, or null if there is no such step. */
+        @Nullable
+        BooleanSupplier prepare(EncodedColumns stored, ToIntFunction<Scalar> places);
+    }
 
     PageRun(PagePlan plan, Arguments arguments) {
         this.steps = plan.steps();
@@ -98,13 +105,25 @@ final class PageRun {
         if (wanted instanceof GroupStates states) {
             PartialGroups groups = new PartialGroups(states.keys(), states.calls(), arguments, memory);
             ending = () -> groups.states().forEach(state -> rows.add(item(state)));
-            grouped = groups;
+            overColumns = (stored, places) -> {
+                PrimitiveGroups primitives = groups.overColumns(stored, places);
+                return primitives == null ? null : primitives::add;
+            };
             return groups::add;
         } else if (wanted instanceof FirstRows first) {
             RowOrder order = new RowOrder(first.terms());
             RowSorter sorter = new RowSorter(order, first.count(), bound);
             ending = () ->
                     Stream.generate(sorter::next).takeWhile(Objects::nonNull).forEach(this::emit);
+            overColumns = (stored, places) -> {
+                int[] keys = first.terms().stream()
+                        .mapToInt(term -> places.applyAsInt(term.value()))
+                        .toArray();
+                return keys.length == 0 || Arrays.stream(keys).anyMatch(place -> place < 0)
+                        ? null
+                        : new SortThreshold(
+                                sorter, stored, keys[0], first.terms().get(0).ascending())::rejects;
+            };
             return row -> sorter.add(order.keys(row, arguments), row);
         } else if (wanted instanceof DistinctRows) {
             Set<TupleKey> seen = new HashSet<>();
@@ -134,7 +153,7 @@ final class PageRun {
 
     /** @param mayGoOn is asked now and then */
     PageResult run(Iterator<Item> items, BooleanSupplier mayGoOn) {
-        PrimitiveGroups primitives = null;
+        BooleanSupplier primitives = null;
         for (long round = 1; items.hasNext(); round++) {
             if (round == LONG_PAGE && items instanceof ColumnPage page) {
                 primitives = primitives(page);
@@ -152,9 +171,9 @@ final class PageRun {
         return new PageResult(LongStream.of(counts).boxed().toList(), rows);
     }
 
-    /** Returns null unless the plan groups, and its steps only pass attributes on. */
-    private @Nullable PrimitiveGroups primitives(ColumnPage page) {
-        EncodedColumns stored = grouped == null ? null : page.columns();
+    /** Returns null unless the plan groups or sorts, and its steps only pass attributes on. */
+    private @Nullable BooleanSupplier primitives(ColumnPage page) {
+        EncodedColumns stored = overColumns == null ? null : page.columns();
         if (stored == null) {
             return null;
         }
@@ -171,13 +190,13 @@ final class PageRun {
             }
             places = scalar -> SourceName.strip(scalar) instanceof Scalar.Column column ? passed[column.index()] : -1;
         }
-        return Objects.requireNonNull(grouped).overColumns(stored, places);
+        return Objects.requireNonNull(overColumns).prepare(stored, places);
     }
 
     /** Takes items without decoding them, and returns false if it has stopped before one that has to be decoded. */
-    private boolean addBatch(ColumnPage page, PrimitiveGroups primitives) {
+    private boolean addBatch(ColumnPage page, BooleanSupplier primitives) {
         int taken = 0;
-        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek() && primitives.add(); taken++) {
+        for (; taken < PRIMITIVE_BATCH && page.hasNext() && page.peek() && primitives.getAsBoolean(); taken++) {
             page.skip();
         }
         for (int i = 0; i < counts.length; i++) {

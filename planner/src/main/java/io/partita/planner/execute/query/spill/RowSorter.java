@@ -198,4 +198,9 @@ public final class RowSorter implements Cursor<Row> {
         memory.release();
         runs.forEach(RowFile::close);
     }
+
+    /** Returns the keys of the last wanted row so far, or null while any row may still be wanted. */
+    public @Nullable AttributeValue @Nullable [] lastWanted() {
+        return top != null && top.size() == kept ? top.element().keys : null;
+    }
 }

@@ -56,6 +56,12 @@ final class PrimitiveReportsTest {
             "SELECT g, COUNT(DISTINCT n), MIN(m), MIN(note) FROM $ WHERE m > -1 GROUP BY g",
             "SELECT g, SUM(k) FROM $ GROUP BY g",
             "SELECT id, SUM(n) FROM $ GROUP BY id",
+            "SELECT id FROM $ ORDER BY n DESC NULLS LAST, id DESC LIMIT 20",
+            "SELECT id, k FROM $ ORDER BY g, id DESC LIMIT 7",
+            "SELECT id FROM $ ORDER BY g DESC LIMIT 70 OFFSET 3",
+            "SELECT id FROM $ WHERE m < 100 ORDER BY m DESC, g LIMIT 200",
+            "SELECT id FROM $ ORDER BY k NULLS LAST, id LIMIT 150",
+            "SELECT id FROM $ ORDER BY id DESC, g LIMIT 1",
             "SELECT id FROM $ WHERE n = 7 AND m <= 2.5",
             "SELECT id FROM $ WHERE n > 0 AND n < 1",
             "SELECT id FROM $ WHERE n >= -0.0001 AND m BETWEEN 1 AND 100",
@@ -88,7 +94,7 @@ final class PrimitiveReportsTest {
     }
 
     @Test
-    void groupsAndFiltersAgreeOnValuesOfEveryKind() throws SQLException {
+    void groupsFiltersAndSortsAgreeOnValuesOfEveryKind() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:?scanPolicy=allow");
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE facts (p NUMBER PARTITION KEY, id NUMBER SORT KEY)");
