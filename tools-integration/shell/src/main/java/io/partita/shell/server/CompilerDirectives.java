@@ -42,6 +42,15 @@ final class CompilerDirectives {
         return setting.equals("quick");
     }
 
+    /** Only the launcher of a single server reads the property, and an unknown value must not keep that server from starting. */
+    static void warnOfUnknownSetting() {
+        try {
+            boolean unused = areWanted(System.getProperty(PROPERTY), FEW_CORES);
+        } catch (IllegalArgumentException unknown) {
+            LOG.log(Logger.Level.WARNING, unknown.getMessage() + "; the server starts with its default");
+        }
+    }
+
     /** Adds them to this JVM. A node also works on one that takes none. */
     static void install() {
         try {

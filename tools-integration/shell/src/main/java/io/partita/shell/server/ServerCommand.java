@@ -49,6 +49,7 @@ public final class ServerCommand extends EngineCommand {
 
     @Override
     BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity) {
+        CompilerDirectives.warnOfUnknownSetting();
         BackedUpStore store = EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
