@@ -9,10 +9,12 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftStore;
+import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.transaction.CommitFailures;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -156,6 +158,30 @@ public final class Draft implements AutoCloseable {
         } finally {
             inner.warnings().forEach(execution::warn);
         }
+    }
+
+    /** Inserts a batch straight into the draft, which spares each row the buffer. Returns null, and has written nothing, if the rows have constraints or one fails. */
+    public @Nullable List<BatchResult> tryInsert(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        PreparedQuery own = query.in(engine);
+        if (!(own.plan() instanceof Plan.Writing writing)
+                || !writing.write().failsOnDuplicates()
+                || ConstrainedWrites.areNeeded(writing.write())) {
+            return null;
+        }
+        admit(writing, execution);
+        flush(execution);
+        own.enter(transaction, execution);
+        Execution inner = execution.inDraft();
+        DraftStore.Mark before = mark();
+        List<BatchResult> results = undoing(inner, false, () -> own.executeEach(parameters, inner));
+        if (results.stream().anyMatch(BatchResult.Failed.class::isInstance)) {
+            restore(before);
+            execution.blocks().rewind();
+            return null;
+        }
+        inner.warnings().forEach(execution::warn);
+        return results;
     }
 
     /** Executes a definition and takes it back, so that only its failure shows. */

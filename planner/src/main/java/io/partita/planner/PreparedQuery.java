@@ -449,7 +449,9 @@ public final class PreparedQuery {
      * @return the count of each, or why it failed
      */
     public List<BatchResult> executeEach(List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        setClock(execution, null);
+        if (!execution.isInDraft()) {
+            setClock(execution, null);
+        }
         if (current().variants() != null && !isSentTogether()) {
             return oneByOne(parameters, each -> execute(each, execution, engine.executor()));
         }

@@ -147,6 +147,12 @@ public final class LocalTransaction implements SessionTransaction {
             return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
         }
         execution.forgetBlocks();
+        List<BatchResult> inserted = draft != null && parameters.size() > BUFFERED_ITEMS
+                ? draft.tryInsert(query, parameters, execution)
+                : null;
+        if (inserted != null) {
+            return inserted;
+        }
         while (true) {
             PreparedQuery own = admitted(query, execution);
             Savepoint before = transaction.save();

@@ -2,6 +2,8 @@ package io.partita.planner.execute.schema.draft;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -25,6 +27,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,6 +46,9 @@ final class DraftRows {
     private static final ReadOptions PAGE =
             ReadOptions.DEFAULT.withConsistent(true).withLimit(1_000);
 
+    /** A read of so many keys is worth asking whether their source has any rows. */
+    private static final int MANY_KEYS = 500;
+
     private final ItemStore base;
     private final Scratch scratch;
     private final LongConsumer spending;
@@ -58,6 +64,10 @@ final class DraftRows {
     private @Nullable String deleted;
     private boolean isWritten;
     private boolean isComplete;
+    private boolean isSourceCounted;
+
+    /** Whether the scratch table may have rows that the commit must not write. */
+    private boolean hasCopies;
 
     /** The rows of a table as the draft finds, creates or empties it. */
     DraftRows(ItemStore base, Scratch scratch, LongConsumer spending, DraftedTable table) {
@@ -116,6 +126,7 @@ final class DraftRows {
                         .toList());
             });
         }
+        next.hasCopies = hasCopies;
         next.isComplete |= isComplete && isWritten;
         return next;
     }
@@ -123,6 +134,10 @@ final class DraftRows {
     /** Returns the rows of some keys. The keys of absent rows are left out. */
     Map<PrimaryKey, Item> get(Collection<PrimaryKey> keys) {
         Map<PrimaryKey, Item> found = rows == null ? new HashMap<>() : fetch(scratch.store(), rows, keys);
+        if (!isComplete && !isSourceCounted && keys.size() >= MANY_KEYS) {
+            isSourceCounted = true;
+            isComplete = isSourceEmpty();
+        }
         if (!isComplete) {
             fetch(
                             base,
@@ -133,6 +148,20 @@ final class DraftRows {
                     .forEach((each, item) -> found.put(each, converted(item)));
         }
         return found;
+    }
+
+    /** The count of guards lacks those for which an index stands. */
+    private boolean isSourceEmpty() {
+        try {
+            return source != null
+                    && !GuardOwners.isGuardTable(source)
+                    && base.count(source, null, true).equals(OptionalLong.of(0));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     private Item converted(Item item) {
@@ -170,6 +199,27 @@ final class DraftRows {
         }
         scratch.send(notes);
         scratch.send(writes);
+    }
+
+    /** Puts rows back as they were before a write. */
+    void restore(List<RowLog.Image> images) {
+        hasCopies = true;
+        retain(List.of());
+        put(images);
+    }
+
+    /** Whether the scratch table has many rows, and they are exactly what the commit has to write. */
+    boolean areBulkOfPuts() {
+        return !hasCopies && deleted == null && ownSize().items() > PAGE.limit();
+    }
+
+    /** Passes on the rows of the scratch table, page by page. */
+    void scan(Consumer<List<Item>> action) {
+        pages(options -> scratch.store().scan(new ScanRequest(table(), null, 0, 1, options)), items -> {
+            if (!items.isEmpty()) {
+                action.accept(items);
+            }
+        });
     }
 
     /** The scratch table, which has only the rows that were written or loaded. */
@@ -213,6 +263,7 @@ final class DraftRows {
         if (isComplete) {
             return;
         }
+        hasCopies = true;
 
         pages(range, items -> {
             Map<PrimaryKey, Item> found =

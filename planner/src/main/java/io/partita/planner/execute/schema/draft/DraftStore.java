@@ -186,15 +186,25 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public void drainRows(Consumer<List<RowLog.Image>> action) {
-        tables.state()
-                .tables()
-                .forEach((name, slot) -> undo.forEachKeys(slot.rows(), keys -> {
-                    Map<PrimaryKey, Item> rows = reads.locked(() -> slot.rows().get(keys));
-                    action.accept(keys.stream()
-                            .map(key -> RowLog.Image.of(name, slot.rows().key(), key, rows.get(key)))
-                            .toList());
-                }));
+        tables.state().tables().forEach((name, slot) -> drain(name, slot, action));
         close();
+    }
+
+    /** A scan costs a fraction of the lookups, but loses the order of the writes, which a stream shows. */
+    private void drain(String name, Slot slot, Consumer<List<RowLog.Image>> action) {
+        DraftRows rows = slot.rows();
+        if (!slot.table().definition().settings().stream().isOn() && rows.areBulkOfPuts()) {
+            rows.scan(items -> action.accept(items.stream()
+                    .map(item -> new RowLog.Image(name, item, true))
+                    .toList()));
+            return;
+        }
+        undo.forEachKeys(rows, keys -> {
+            Map<PrimaryKey, Item> found = reads.locked(() -> rows.get(keys));
+            action.accept(keys.stream()
+                    .map(key -> RowLog.Image.of(name, rows.key(), key, found.get(key)))
+                    .toList());
+        });
     }
 
     @Override

@@ -37,8 +37,8 @@ final class UndoLog {
     void undoAfter(int size) {
         while (steps.size() > size) {
             Step last = steps.get(steps.size() - 1);
-            last.rows().retain(List.of());
-            log.read(last.position(), last.rows()::put);
+
+            log.read(last.position(), last.rows()::restore);
             steps.remove(steps.size() - 1);
         }
     }

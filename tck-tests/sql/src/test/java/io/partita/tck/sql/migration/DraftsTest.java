@@ -228,4 +228,37 @@ class DraftsTest {
             }
         });
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT 1 | SELECT 1 | 2100
+            INSERT INTO loaded (n) VALUES (7) | SELECT 1 | 2100
+            INSERT INTO loaded (n) VALUES (-1) | SELECT SUM(n) FROM loaded | 2101
+            SELECT 1 | DELETE FROM loaded WHERE n = 9 | 2099
+            INSERT INTO loaded (n) VALUES (-1) | ROLLBACK TO SAVEPOINT empty | 1
+            INSERT INTO loaded (n) VALUES (-1) | ALTER TABLE loaded ADD z INT DEFAULT 1 | 2101
+            ALTER TABLE loaded SET (stream = 'NEW_IMAGE') | SELECT 1 | 2100
+            """)
+    @Tag("ci")
+    void aLargeBatchGoesIntoTheDraft(String before, String after, String rows) throws SQLException {
+        try (Client loader = new Client(url)
+                        .script("CREATE TABLE loaded (n INT PRIMARY KEY, nr SERIAL)\n" + before
+                                + "\nBEGIN\nALTER TABLE bids ADD z INT\nSAVEPOINT empty");
+                PreparedStatement insert =
+                        loader.statement().getConnection().prepareStatement("INSERT INTO loaded (n) VALUES (?)")) {
+            for (int row = 0; row < 2_100; row++) {
+                insert.setInt(1, row);
+                insert.addBatch();
+            }
+            if (before.contains("(7)")) {
+                assertThatThrownBy(insert::executeBatch).hasFieldOrPropertyWithValue("SQLState", "23505");
+            } else {
+                assertThat(insert.executeBatch()).containsOnly(1);
+            }
+            assertThat(other.run("SELECT n FROM loaded WHERE n = 8")).isEmpty();
+            loader.script(after + "\nCOMMIT");
+        }
+        assertThat(other.run("SELECT COUNT(DISTINCT nr) FROM loaded WHERE nr <= 2101"))
+                .containsExactly(rows);
+    }
 }
