@@ -14,7 +14,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.postgresql.PGConnection;
@@ -36,18 +35,27 @@ record LoadAndReports(Report report, Path directory) {
                             "jdbc:postgresql://127.0.0.1:" + port + "/partita", "reader", "");
                     Connection theirs = peer.connect("")) {
                 report.heading("COPY of " + SALES + " rows");
-                for (String state : List.of("cold", "warm")) {
-                    double our = load(ours, file);
-                    double their = load(theirs, file);
-                    report.line("  %s: Partita %.1f s, PostgreSQL %.1f s, ratio %.2f", state, our, their, their / our);
-                }
+                compareLoads("cold", ours, theirs, file);
+                compareLoads("warm", ours, theirs, file);
                 QueryComparison comparison = new QueryComparison(report, ours, theirs, RUNS);
                 comparison.heading("reports on those rows");
                 for (Map.Entry<String, String> query : ReportQueries.QUERIES) {
                     comparison.compare(query.getKey(), query.getValue());
                 }
+                report.heading("the same COPY as one transaction");
+                try (Statement statement = ours.createStatement()) {
+                    statement.execute("SET partita.edition = 2");
+                }
+                compareLoads("edition 2", ours, theirs, file);
             }
         }
+    }
+
+    private void compareLoads(String state, Connection ours, Connection theirs, Path file)
+            throws SQLException, IOException {
+        double our = load(ours, file);
+        double their = load(theirs, file);
+        report.line("  %s: Partita %.1f s, PostgreSQL %.1f s, ratio %.2f", state, our, their, their / our);
     }
 
     private Path writeSales() throws IOException {

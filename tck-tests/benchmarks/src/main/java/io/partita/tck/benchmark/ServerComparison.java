@@ -188,7 +188,11 @@ final class ServerComparison {
             measure(title + ", first second", operations, 1, 1);
             for (List<Workload.Operation> ofServer : operations) {
                 // PostgreSQL has no compiler to wait for.
-                Round.run(ofServer.subList(0, 2), ofServer.equals(operations.get(0)) ? WARM_UP : warmUp);
+                Round.run(
+                        ofServer.subList(0, 2),
+                        ofServer.equals(operations.get(0))
+                                ? WARM_UP
+                                : Collections.max(List.of(warmUp, settings.warmUp())));
             }
             warmUp = WARM_UP;
             for (int threads : Settings.THREADS) {

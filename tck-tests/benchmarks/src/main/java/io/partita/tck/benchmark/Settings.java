@@ -49,11 +49,12 @@ record Settings(
             String value = left.isEmpty() ? "" : left.remove();
             settings = switch (argument) {
                 case "--rows" -> settings.withRows(Integer.parseInt(value));
+                case "--warm-up" -> settings.withWarmUp(Duration.ofSeconds(Integer.parseUnsignedInt(value)));
                 case "--only" -> settings.withOnly(value);
                 case "--directory" -> settings.withDirectory(Path.of(value));
                 default ->
                     throw new IllegalArgumentException("unknown argument " + argument + "; usage: "
-                            + "[--quick] [--rows N] [--only SECTION] [--directory PATH]");
+                            + "[--quick] [--rows N] [--warm-up SECONDS] [--only SECTION] [--directory PATH]");
             };
         }
         return settings;
@@ -64,6 +65,10 @@ record Settings(
             throw new IllegalArgumentException("at least 1000 rows");
         }
         return new Settings(newRows, rounds, round, warmUp, starts, only, directory);
+    }
+
+    private Settings withWarmUp(Duration newWarmUp) {
+        return new Settings(rows, rounds, round, newWarmUp, starts, only, directory);
     }
 
     private Settings withOnly(String section) {
