@@ -192,10 +192,15 @@ public record Capabilities(
 
     /** Whether a commit crosses a network. Only then is it ever repeated, and needs a token to happen once. */
     public boolean mayLoseAnswers() {
-        return !isEmbedded() && !besideItems;
+        return !hasItemsInProcess();
     }
 
-    /** Whether all items are in this process, so that no answer gets lost. */
+    /** Whether a request is a call within this process, from an embedded driver or from a session of a single server. */
+    public boolean hasItemsInProcess() {
+        return besideItems || isEmbedded();
+    }
+
+    /** Whether the store is the engine of a single process itself. */
     public boolean isEmbedded() {
         return asynchronous && snapshots == Snapshot.Support.LOCAL;
     }

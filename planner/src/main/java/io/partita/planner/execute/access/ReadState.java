@@ -81,13 +81,17 @@ public final class ReadState implements AutoCloseable {
         if (all.isEmpty() || (accesses.isSingle() && all.get(0).path() instanceof AccessPath.KeyLookup)) {
             return CURRENT;
         }
-        boolean isCluster = store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
+        // In one process any commit fails an attempt, so only a short one pays.
+        boolean isOptimistic = store.capabilities().hasItemsInProcess()
+                ? accesses.isSmall() && !accesses.isSingle()
+                : store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED
+                        && all.stream().noneMatch(ReadState::isLongScan);
         Duration age = options.snapshotAge();
         return new ReadState(
                 new SharedSnapshot(store, () -> new SnapshotRequest(accesses.indexes(), age)),
                 accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
                 null,
-                isCluster && all.stream().noneMatch(ReadState::isLongScan) ? new Trial(store, accesses) : null);
+                isOptimistic ? new Trial(store, accesses) : null);
     }
 
     /** Returns a state of the same tables that includes the commits so far. The caller closes it. */

@@ -1,6 +1,7 @@
 package io.partita.planner.model.plan;
 
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.Reach;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,15 +13,19 @@ import java.util.Set;
  * The table accesses of a plan. Every execution needs them, so they are collected once.
  *
  * @param isSingle whether there is one access of one table, which does not run again for each row of another input
+ * @param isSmall whether all accesses go by key, and are expected to read few items
  * @param followsChanges whether the plan waits for the changes of a table without end
  * @param indexes by the name of each table that is read, those of its indexes that are read
  */
 public record PlanAccesses(
         List<TableAccess> all,
         boolean isSingle,
+        boolean isSmall,
         boolean hasScan,
         boolean followsChanges,
         Map<String, Set<String>> indexes) {
+    private static final int FEW_ITEMS = 200;
+
     public PlanAccesses {
         all = List.copyOf(all);
     }
@@ -32,6 +37,7 @@ public record PlanAccesses(
         return new PlanAccesses(
                 all,
                 all.size() == 1 && indexes.size() <= 1 && isReadOnce(root),
+                areSmall(all),
                 all.stream().anyMatch(access -> access.path() instanceof AccessPath.SegmentedScan),
                 follows(root),
                 indexes);
@@ -45,9 +51,18 @@ public record PlanAccesses(
         return new PlanAccesses(
                 all,
                 false,
+                areSmall(all),
                 queries.stream().anyMatch(query -> query.accesses().hasScan()),
                 queries.stream().anyMatch(query -> query.accesses().followsChanges()),
                 indexes(all));
+    }
+
+    private static boolean areSmall(List<TableAccess> accesses) {
+        return accesses.stream().allMatch(access -> access.path().reach() == Reach.EQUALITY)
+                && accesses.stream()
+                                .mapToDouble(access -> access.estimate().items())
+                                .sum()
+                        <= FEW_ITEMS;
     }
 
     private static Map<String, Set<String>> indexes(List<TableAccess> accesses) {

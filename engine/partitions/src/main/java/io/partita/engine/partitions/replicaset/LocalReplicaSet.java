@@ -419,14 +419,19 @@ public final class LocalReplicaSet implements ReplicaSet {
     }
 
     @Override
-    public <T> @Nullable T readAtRest(int table, Supplier<T> reading) {
+    public <T> @Nullable T readAtRest(Supplier<@Nullable T> reading) {
         Replica now = replica.get();
         long before = now.commits();
-        if (before % 2 != 0 || now.prepared().count() > 0 || !backlog.catchUp(table) || now.commits() != before) {
+        if (before % 2 != 0 || now.prepared().count() > 0) {
             return null;
         }
         T read = reading.get();
         return now.commits() == before ? read : null;
+    }
+
+    @Override
+    public <T> @Nullable T readIndexAtRest(int table, Supplier<T> reading) {
+        return readAtRest(() -> backlog.catchUp(table) ? reading.get() : null);
     }
 
     @Override

@@ -124,13 +124,13 @@ public interface ReplicaSet extends SetReads {
     /** How much is hosted of a table and of its indexes, by the ids of the table and of the indexes. */
     Map<Integer, Size> sizes(int table);
 
-    /**
-     * Reads global indexes of a table while they have exactly its committed items, which spares the reader a snapshot. Only the
-     * one replica set of an embedded store can know that.
-     *
-     * @return null if a write may have overlapped the reading
-     */
-    default <T> @Nullable T readAtRest(int table, Supplier<T> reading) {
+    /** Reads between two commits of a replica in this process, and so from one state. Returns null if a commit was under way or has begun meanwhile. */
+    default <T> @Nullable T readAtRest(Supplier<@Nullable T> reading) {
+        return null;
+    }
+
+    /** Reads {@linkplain #readAtRest at rest}, after the global indexes of a table have caught up. */
+    default <T> @Nullable T readIndexAtRest(int table, Supplier<T> reading) {
         return null;
     }
 }

@@ -66,7 +66,7 @@ final class PageReads {
                 : snapshots
                         .read(
                                 null,
-                                sets -> Optional.ofNullable(onlySet.readAtRest(
+                                sets -> Optional.ofNullable(onlySet.readIndexAtRest(
                                         tables.table(request.table()).id(), () -> queryOnce(request, sets, true))))
                         .orElse(null);
         return page != null
@@ -149,7 +149,9 @@ final class PageReads {
         Supplier<Page> reading = () -> rangeOnce(target, range, request.options(), sets, true);
         if (target.isGlobalIndex()) {
             return Optional.ofNullable(
-                    onlySet == null ? null : onlySet.readAtRest(target.table().id(), reading));
+                    onlySet == null
+                            ? null
+                            : onlySet.readIndexAtRest(target.table().id(), reading));
         }
         // One replica reads a page of a table from one state.
         return onlySet != null || range.collection(target.key()) != null

@@ -168,9 +168,12 @@ final class Snapshots {
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
     }
 
-    /** Returns null at once in an embedded store, whose snapshots cost less, and while a node may not know the checks. */
+    /** Returns null at once while a node may not know the checks. An embedded store makes one attempt, between two commits. */
     <T> @Nullable T optimistically(Function<Snapshot, @Nullable T> reading) {
-        return isEmbedded || !tables.checksReads() ? null : optimistic.read(reading);
+        if (isEmbedded) {
+            return sets.set(0).readAtRest(() -> reading.apply(Snapshot.OF_REQUEST));
+        }
+        return tables.checksReads() ? optimistic.read(reading) : null;
     }
 
     /**
@@ -182,7 +185,7 @@ final class Snapshots {
         if (!tables.hasCommitTimes()) {
             return reading.apply(Snapshot.OF_REQUEST);
         }
-        T confirmed = optimistically(reading);
+        T confirmed = isEmbedded ? null : optimistically(reading);
         if (confirmed != null) {
             return confirmed;
         }

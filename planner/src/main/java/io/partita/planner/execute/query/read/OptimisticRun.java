@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a short query in a cluster without a snapshot. It collects the rows, and hands them on only after the store has confirmed that they are of one state.
+ * Runs a short query without a snapshot. It collects the rows, and hands them on only after the store has confirmed that they are of one state.
  * That also holds for an error, because a mix of states can cause one. For one thread.
  */
 public final class OptimisticRun<T> implements Cursor<T> {

@@ -36,7 +36,7 @@ final class QueryReader {
     /** How many items a merge of many branches holds at most, all pages together. */
     private static final int MAX_MERGED_ITEMS = 10_000;
 
-    /** An embedded engine reads so many branches, a batch of a join, in less time than it takes to hand them over. */
+    /** An engine in this process reads so many branches, a batch of a join, in less time than it takes to hand them over. */
     private static final int FEW_BRANCHES = BatchGetRequest.MAX_KEYS;
 
     private final AccessRead read;
@@ -145,7 +145,7 @@ final class QueryReader {
         List<AheadPages> pages = new ArrayList<>(branches.size());
         branches.forEach(branch -> pages.add(pages(branch, options, size)));
         boolean isQuick = branches.size() <= FEW_BRANCHES
-                && read.context().store().capabilities().isEmbedded();
+                && read.context().store().capabilities().hasItemsInProcess();
         int parallelism = isQuick ? 0 : read.workers().parallelism();
         Branch first = branches.get(0);
         boolean samePrefix =

@@ -98,9 +98,9 @@ final class RangeReader {
                         ranges.stream().map(pages).toList(), read.demand().isAll() ? ahead() : 0);
     }
 
-    /** An embedded engine reads a range in less time than it takes to hand it to another thread. */
+    /** An engine in this process reads a range in less time than it takes to hand it to another thread. */
     private int ahead() {
-        return read.context().store().capabilities().isEmbedded()
+        return read.context().store().capabilities().hasItemsInProcess()
                 ? 0
                 : read.workers().parallelism();
     }

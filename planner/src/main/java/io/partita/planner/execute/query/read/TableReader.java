@@ -113,14 +113,14 @@ public final class TableReader {
                     && range.order().terms().isEmpty()
                     && !isOfOtherSegment(access)
                     && ((range.reach() != Reach.EQUALITY && !keepsOrder)
-                            || !context.store().capabilities().isEmbedded());
+                            || !context.store().capabilities().hasItemsInProcess());
         } else if (access.path() instanceof KeyLookup || access.path() instanceof BatchKeyLookup) {
             return false;
         }
         // An item collection is mostly small, so only a network makes up for the preparation.
         Capabilities store = context.store().capabilities();
         return store.reductions()
-                && !store.isEmbedded()
+                && !store.hasItemsInProcess()
                 && !isOfOtherSegment(access)
                 && QueryReader.isOneSequence(access.path(), context.arguments())
                 && (!keepsOrder || QueryReader.arePagesInOrder(access.path(), context.arguments()));

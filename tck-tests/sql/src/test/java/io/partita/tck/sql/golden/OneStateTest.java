@@ -98,13 +98,15 @@ class OneStateTest {
             List<String> sums = List.of(
                     "SELECT SUM(n) FROM accounts",
                     "SELECT SUM(n) FROM accounts WHERE kind = 1",
+                    "SELECT SUM(b.n) FROM accounts a JOIN accounts b ON b.bank = a.bank AND b.id = a.id WHERE a.kind = 1",
+                    "SELECT (SELECT SUM(n) FROM accounts WHERE bank = 0) + (SELECT SUM(n) FROM accounts WHERE bank IN (1, 2))",
                     "SELECT SUM(n) FROM accounts WHERE bank IN (0, 1, 2)",
                     "SELECT SUM(n) FROM accounts WHERE bank IN (0, 1, 2) AND id IN (0, 1, 2, 3, 4, 5)",
                     "SELECT (SELECT SUM(n) FROM accounts WHERE bank = 0) + (SELECT SUM(n) FROM accounts WHERE bank > 0)");
             AtomicBoolean isRead = new AtomicBoolean();
             together(2, (connection, number) -> {
                 try (Connection plain = DriverManager.getConnection(url.substring(0, url.indexOf('?')))) {
-                    for (int i = 0; number == 0 ? !isRead.get() : i < 60; i++) {
+                    for (int i = 0; number == 0 ? !isRead.get() : i < 84; i++) {
                         if (number == 0) {
                             transfer(connection, i % 6, (i + 1) % 6);
                         } else {
