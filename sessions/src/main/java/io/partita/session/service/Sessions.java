@@ -42,6 +42,8 @@ public final class Sessions implements SessionService {
     private final BackgroundLoop watch = new BackgroundLoop(timer, this::look, failure -> WATCH_STEP);
     private final Set<WatchedSession> open = ConcurrentHashMap.newKeySet();
 
+    private final IdleWorkspaces idle = new IdleWorkspaces(System::nanoTime);
+
     /** Guarded by this. */
     private final Map<Object, Shared> workspaces = new HashMap<>();
 
@@ -111,10 +113,8 @@ public final class Sessions implements SessionService {
 
     /** Frees the place of a session, if it has one. */
     public void leave(WatchedSession session) {
-        UserWorkspace abandoned = remove(session);
-        if (abandoned != null) {
-            abandoned.close();
-        }
+        remove(session);
+        idle.trim(timer.isShutdown() ? 0 : IdleWorkspaces.MOST);
     }
 
     /** The options of a session, as far as the bounds of this process grant them. */
@@ -126,7 +126,12 @@ public final class Sessions implements SessionService {
         Object key = List.of(user.identity(), tablePrefix);
         return hasRoom(user, key)
                 ? workspaces.computeIfAbsent(
-                        key, absent -> new Shared(user, new UserWorkspace(user, tablePrefix), new HashSet<>()))
+                        key,
+                        absent -> new Shared(
+                                user,
+                                Objects.requireNonNullElseGet(
+                                        idle.take(key, user), () -> new UserWorkspace(user, tablePrefix)),
+                                new HashSet<>()))
                 : null;
     }
 
@@ -151,17 +156,17 @@ public final class Sessions implements SessionService {
                         || SessionLimits.admits(own.size(), limits.workspaces() - workspaces.size()));
     }
 
-    /** Returns the workspace of the session if no other session uses it. */
-    private synchronized @Nullable UserWorkspace remove(WatchedSession session) {
-        open.remove(session);
-        for (Iterator<Shared> all = workspaces.values().iterator(); all.hasNext(); ) {
-            Shared shared = all.next();
+    private synchronized void remove(WatchedSession session) {
+        for (Iterator<Map.Entry<Object, Shared>> all = workspaces.entrySet().iterator(); all.hasNext(); ) {
+            Map.Entry<Object, Shared> entry = all.next();
+            Shared shared = entry.getValue();
             if (shared.sessions().remove(session) && shared.sessions().isEmpty()) {
+                idle.add(entry.getKey(), shared.workspace());
                 all.remove();
-                return shared.workspace();
             }
         }
-        return null;
+        // The watch rests when both sets are empty, so this one comes last.
+        open.remove(session);
     }
 
     private @Nullable Duration look() {
@@ -173,7 +178,8 @@ public final class Sessions implements SessionService {
                 SessionLimits.SPILL_BYTES,
                 QueryErrorCode.SPILL_EXCEEDED,
                 "temporary files");
-        return open.isEmpty() ? null : WATCH_STEP;
+        idle.trim(IdleWorkspaces.MOST);
+        return open.isEmpty() && idle.isEmpty() ? null : WATCH_STEP;
     }
 
     private void bound(ToLongFunction<WatchedSession> use, long most, QueryErrorCode code, String resource) {
@@ -200,6 +206,7 @@ public final class Sessions implements SessionService {
     @Override
     public void close() {
         timer.shutdownNow();
+        idle.trim(0);
         open.forEach(WatchedSession::disconnected);
         workers.shutdown();
         try {

@@ -15,12 +15,15 @@ public final class UserWorkspace {
     private final SessionService.User user;
     private final String prefix;
 
+    private final @Nullable Object policies;
+
     private @Nullable ItemStore store;
     private volatile @Nullable QueryEngine engine;
 
     UserWorkspace(SessionService.User user, String prefix) {
         this.user = user;
         this.prefix = prefix;
+        this.policies = user.policies();
     }
 
     /** The first statement opens it, because the thread of a handshake must not wait. */
@@ -41,6 +44,17 @@ public final class UserWorkspace {
             engine = new QueryEngine(store, null, prefix);
         }
         return engine;
+    }
+
+    /** Prepares it for a first session again. Returns false if the user's policies have changed since it was made. */
+    @SuppressWarnings("ReferenceEquality") // Policies are replaced when they change.
+    boolean resume(SessionService.User next) {
+        QueryEngine opened = engine;
+        if (opened == null || next.policies() != policies) {
+            return false;
+        }
+        opened.catalog().forgetUnwatched();
+        return true;
     }
 
     synchronized void close() {

@@ -43,11 +43,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Forwards every call to another store, also those with a default. So a subclass that overrides {@link #write} does not
+ * Forwards every call but {@link #direct} to another store, also those with a default. So a subclass that overrides {@link #write} does not
  * see the writes of {@link #writeEach} or {@link #begin(WriteRequest)}.
  */
 public abstract class ForwardingStore implements ItemStore {
-    private final ItemStore delegate;
+    final ItemStore delegate;
 
     protected ForwardingStore(ItemStore delegate) {
         this.delegate = delegate;
@@ -61,6 +61,12 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
         return delegate.batchGet(request);
+    }
+
+    /** Offers none, because its reads would bypass those of a subclass. A {@link ReadThroughStore} offers them. */
+    @Override
+    public @Nullable DirectTable direct(String table) {
+        return null;
     }
 
     @Override

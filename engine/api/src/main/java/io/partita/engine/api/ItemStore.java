@@ -63,6 +63,11 @@ public interface ItemStore extends AutoCloseable {
 
     BatchGetResponse batchGet(BatchGetRequest request);
 
+    /** Returns a table for reads without requests, or null if they need them: for a network, throttling, or a policy that looks at each. */
+    default @Nullable DirectTable direct(String table) {
+        return null;
+    }
+
     /** One page of an item collection; at most 1 MB of items is evaluated. */
     Page query(QueryRequest request);
 
@@ -96,8 +101,8 @@ public interface ItemStore extends AutoCloseable {
     }
 
     /**
-     * Reads one committed state without opening a snapshot, which a node of a cluster can do at less cost. The store checks the reads afterwards, and
-     * repeats the reading a few times if a write has overtaken them.
+     * Reads one committed state without opening a snapshot, which the engine can do at less cost. The store checks the reads afterwards, and
+     * may repeat the reading a few times if a write has overtaken them.
      *
      * @param reading names its argument as the snapshot of each read. It may see a mix of states, so it must have no effects. It returns null to give up
      * @return the result of a reading that saw one state, with all writes that were acknowledged before the call; or null if the caller needs a snapshot

@@ -1,6 +1,6 @@
 package io.partita.engine.regions;
 
-import io.partita.engine.api.ForwardingStore;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.TableUpdate;
@@ -17,7 +17,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** The store of a server or a node as one region among others. Closing it closes the store. Safe for any number of threads. */
-public final class RegionalStore extends ForwardingStore implements Regions {
+public final class RegionalStore extends ReadThroughStore implements Regions {
     /** How long a tombstone stays after every region has it. */
     public static final Duration TOMBSTONES = Duration.ofHours(24);
 

@@ -1,7 +1,7 @@
 package io.partita.planner.execute.access;
 
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.request.Consumed;
@@ -28,7 +28,7 @@ import java.util.function.UnaryOperator;
  * Sends writes again that the store has refused for the version of a schema, if they are right for the new one too. So a transaction or a
  * long statement outlives a comment, or the heartbeat of a change. Safe for any number of threads.
  */
-public final class KindredSchemaStore extends ForwardingStore {
+public final class KindredSchemaStore extends ReadThroughStore {
 
     private final SqlCatalog catalog;
     private final boolean takesNewColumns;

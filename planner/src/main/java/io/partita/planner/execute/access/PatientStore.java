@@ -1,8 +1,8 @@
 package io.partita.planner.execute.access;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  * Makes reads and commits wait for capacity, and so slows a long statement down instead of failing it. Writes that have outcomes of their own wait in
  * {@code HeldBackWrites}. Safe for any number of threads.
  */
-public final class PatientStore extends ForwardingStore {
+public final class PatientStore extends ReadThroughStore {
     private final Workers.Pause pause;
     private final SessionOptions options;
     private final boolean isForCommit;

@@ -1,7 +1,7 @@
 /**
- * How the executor reaches tables: keys, cursors, the state that reads see, and waiting for capacity or other writers.
+ * How the executor reaches tables: handles, keys, cursors, the state that reads see, and waiting for capacity or other writers.
  *
- * <p>Start at {@link io.partita.planner.execute.access.Cursor}.
+ * <p>Start at {@link io.partita.planner.execute.access.TableHandle}.
  */
 @NullMarked
 package io.partita.planner.execute.access;

@@ -50,7 +50,7 @@ final class RowsWriter {
     private Written write(List<PendingWrite> rows) {
         int begin = 0;
         while (begin < rows.size()) {
-            int end = WriteSender.endOfChunk(rows, begin);
+            int end = WriteSender.endOfChunk(rows, begin, WriteSender.CHUNK_WRITES);
             take(begin, store.executeChunk(rows.subList(begin, end)));
             begin = end;
         }

@@ -24,6 +24,9 @@ final class WriteSender {
     /** The most writes, and about the most bytes, between two looks at the execution. */
     static final int CHUNK_WRITES = 500;
 
+    /** An engine in this process takes more puts at once, which spares it syncs. Other writes do not show how large their rows are. */
+    private static final int LOCAL_CHUNK_PUTS = 2_500;
+
     static final long CHUNK_BYTES = 4L << 20;
 
     /** A write may need this many requests without a rival: to see the item, and to write what follows from it. */
@@ -73,10 +76,10 @@ final class WriteSender {
     }
 
     /** Where the chunk ends that begins at a position. */
-    static int endOfChunk(List<? extends @Nullable PendingWrite> writes, int begin) {
+    static int endOfChunk(List<? extends @Nullable PendingWrite> writes, int begin, int most) {
         long bytes = 0;
         int end = begin;
-        while (end < writes.size() && end - begin < CHUNK_WRITES && bytes < CHUNK_BYTES) {
+        while (end < writes.size() && end - begin < most && bytes < CHUNK_BYTES) {
             PendingWrite write = writes.get(end++);
             bytes += write == null ? 0 : bytes(write);
         }
@@ -91,8 +94,13 @@ final class WriteSender {
      */
     List<WriteResult> execute(List<? extends @Nullable PendingWrite> writes) {
         List<WriteResult> results = new ArrayList<>(writes.size());
+        int most = context.store().capabilities().hasItemsInProcess()
+                        && writes.stream()
+                                .allMatch(write -> write == null || write.request() instanceof WriteRequest.Put)
+                ? LOCAL_CHUNK_PUTS
+                : CHUNK_WRITES;
         while (results.size() < writes.size()) {
-            int end = endOfChunk(writes, results.size());
+            int end = endOfChunk(writes, results.size(), most);
             List<WriteResult> chunk = outdated == null
                     ? executeChunk(writes.subList(results.size(), end))
                     : Collections.nCopies(end - results.size(), outdated);

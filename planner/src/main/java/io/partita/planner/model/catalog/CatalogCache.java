@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -443,6 +444,18 @@ final class CatalogCache {
             statistics.expireAll();
             sampledCollections.forgetAll();
         });
+    }
+
+    void forgetUnwatched() {
+        if (watch.isInProcess()
+                && samples.doubt(name -> Optional.ofNullable(tables.get(name))
+                        .filter(SqlTable::isSqlTable)
+                        .isPresent())) {
+            rights.clear();
+            statistics.expireAll();
+        } else {
+            invalidateAll();
+        }
     }
 
     private void forgetSamples(String table) {

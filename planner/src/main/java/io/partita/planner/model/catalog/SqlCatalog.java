@@ -631,6 +631,11 @@ public final class SqlCatalog {
         cache.invalidate(table);
     }
 
+    /** Forgets what may have changed without a notice from the engine. Plans stay unless one may have columns from a sample. */
+    public void forgetUnwatched() {
+        cache.forgetUnwatched();
+    }
+
     /** Forgets everything. */
     public void invalidateAll() {
         cache.invalidateAll();

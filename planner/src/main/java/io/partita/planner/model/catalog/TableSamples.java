@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +113,15 @@ public final class TableSamples {
 
         private long period;
         private long earlyItems;
+
+        boolean addsNothing() {
+            Sample known = sample;
+            return (known == null || known.types().isEmpty())
+                    && !isOfStatement
+                    && !hasPlannedMembers
+                    && !wantsShapes
+                    && items == null;
+        }
 
         /** Takes items from the allowance of this period, if enough are left. */
         synchronized boolean mayReadEarly(long items, long now) {
@@ -462,6 +472,14 @@ public final class TableSamples {
 
     void forget(String table) {
         slots.remove(table);
+    }
+
+    /** Treats all sampled tables as written, so that a name which they lack is looked for again. Returns false if a plan may have taken its columns or their types from a sample. */
+    boolean doubt(Predicate<String> isSqlTable) {
+        slots.keySet().forEach(this::wrote);
+        return slots.entrySet().stream()
+                .allMatch(each ->
+                        isSqlTable.test(each.getKey()) && each.getValue().addsNothing());
     }
 
     void forgetAll() {

@@ -2,6 +2,7 @@ package io.partita.engine.api.scope;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.activity.ActivityReport;
@@ -90,6 +91,11 @@ public final class PrefixedStore implements ItemStore {
                 request.projection(),
                 request.consistent(),
                 request.snapshot()));
+    }
+
+    @Override
+    public @Nullable DirectTable direct(String table) {
+        return store.direct(prefix.stored(table));
     }
 
     @Override

@@ -28,6 +28,10 @@ public interface SessionService extends AutoCloseable {
         /** Whether the key is still valid. It does not block. */
         boolean isValid();
 
+        /** Returns an object that stays the same until the user's policies change. It does not block. */
+        @Nullable
+        Object policies();
+
         /** Opens the store under the policies that the user has at each request. The caller closes it. */
         ItemStore openStore(String tablePrefix);
     }

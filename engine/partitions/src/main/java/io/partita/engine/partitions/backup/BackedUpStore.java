@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.backup;
 
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.error.ErrorCode;
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A database with its backups. As long as it has never had one, it has neither threads nor tables for them. Safe for any number of threads. */
-public final class BackedUpStore extends ForwardingStore {
+public final class BackedUpStore extends ReadThroughStore {
     private final EngineParts engine;
     private final ArchiveOptions options;
     private final Runnable onClose;

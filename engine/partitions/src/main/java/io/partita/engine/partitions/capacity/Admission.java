@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.capacity;
 
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
@@ -53,6 +54,15 @@ final class Admission {
         return table == null
                 ? null
                 : new Claim(accounts.of(table, null, Direction.READ), partitionKey(table, key), estimate, List.of());
+    }
+
+    /** Returns a table whose reads are metered, or null if each has to be admitted. */
+    @Nullable
+    DirectTable metered(String name, DirectTable rows) {
+        Table table = catalog.catalog().table(name);
+        return table == null || accounts.throttles() || !rows.isCurrent()
+                ? null
+                : new MeteredTable(rows, table, accounts);
     }
 
     /** @param collection of the key that is read; it gives null for a scan */

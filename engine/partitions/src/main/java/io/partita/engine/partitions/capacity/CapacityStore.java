@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.capacity;
 
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.capacity.Capacity;
@@ -111,6 +112,12 @@ public final class CapacityStore extends ForwardingStore {
     @Override
     public Pending<GetResponse> begin(GetRequest request) {
         return begun(claim(request), () -> store.begin(request), GetResponse::consumed);
+    }
+
+    @Override
+    public @Nullable DirectTable direct(String table) {
+        DirectTable rows = store.direct(table);
+        return rows == null ? null : admission.metered(table, rows);
     }
 
     @Override

@@ -104,7 +104,7 @@ public final class EmbeddedStore implements CatalogChanges {
         this.transactionNumbers = new AtomicLong(replica.appliedIndex());
         this.background = background;
         this.group = new StampingGroup(
-                new SingleReplicaGroup(replica, GroupLimits.DEFAULT, committer),
+                new SingleReplicaGroup(replica, GroupLimits.EMBEDDED, committer),
                 () -> TimedNames.micros(clock.instant()));
         this.callers = readOnly ? new ReadOnlyGroup(group) : new ReserveGuard(group, ordered, replica::catalog);
         if (!readOnly) {

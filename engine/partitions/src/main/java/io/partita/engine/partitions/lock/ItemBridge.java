@@ -22,6 +22,7 @@ import io.partita.engine.api.system.SystemTable;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,9 @@ import org.jspecify.annotations.Nullable;
  * queues refuse. Each side first takes its own lock and then looks for the other's, so at least one of two rivals sees the other.
  *
  * @param store has the table of locks
+ * @param mayHaveItems is false for a table that is known to be missing or empty
  */
-public record ItemBridge(LockRouter router, ItemStore store) {
+public record ItemBridge(LockRouter router, ItemStore store, Predicate<String> mayHaveItems) {
     private static final String LOCKS = SystemTable.ROW_LOCKS.tableName();
     private static final String ID = SystemTable.ROW_LOCKS.partitionKey();
     private static final String VERSION = "version";
@@ -85,7 +87,7 @@ public record ItemBridge(LockRouter router, ItemStore store) {
             return false;
         }
         String table = without(tableOf(lock.item()), lock.table()) + LOCKS;
-        return store.knownDefinition(table) != null
+        return mayHaveItems.test(table)
                 && store.get(new GetRequest(table, keyOf(lock), Projection.ALL, true))
                                 .item()
                         != null;

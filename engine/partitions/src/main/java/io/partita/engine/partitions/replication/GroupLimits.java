@@ -10,6 +10,9 @@ package io.partita.engine.partitions.replication;
 public record GroupLimits(int commands, int bytes) {
     public static final GroupLimits DEFAULT = new GroupLimits(1_024, 8 << 20);
 
+    /** The limits of a store of one process, in which a group is one sync. */
+    public static final GroupLimits EMBEDDED = new GroupLimits(2_500, 8 << 20);
+
     public GroupLimits {
         if (commands < 1 || bytes < 1) {
             throw new IllegalArgumentException("a group holds at least one command of one byte");

@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.replication.GroupLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,14 +21,19 @@ final class IndependentWrites {
     /** The bounds of a page: what one caller may have in the log at a time. */
     private static final int MAX_COMMANDS = 500;
 
+    /** The log of an embedded store crosses no network, and a larger page spares it syncs. */
+    private static final int MAX_EMBEDDED_COMMANDS = GroupLimits.EMBEDDED.commands();
+
     private static final long MAX_WEIGHT = 4L << 20;
 
     private final Tables tables;
     private final WriteProposals proposals;
     private final ItemWrites itemWrites;
+    private final int mostCommands;
 
     /** @param itemWrites does by itself what was not where it was looked for */
-    IndependentWrites(Tables tables, WriteProposals proposals, ItemWrites itemWrites) {
+    IndependentWrites(Tables tables, WriteProposals proposals, ItemWrites itemWrites, boolean isEmbedded) {
+        this.mostCommands = isEmbedded ? MAX_EMBEDDED_COMMANDS : MAX_COMMANDS;
         this.tables = tables;
         this.proposals = proposals;
         this.itemWrites = itemWrites;
@@ -43,9 +49,9 @@ final class IndependentWrites {
 
     /** Does as many of the writes as one page holds, from the first on, and at least one. */
     private List<WriteOutcome> writePage(List<WriteRequest> writes) {
-        List<Entry> page = new ArrayList<>(Math.min(writes.size(), MAX_COMMANDS));
+        List<Entry> page = new ArrayList<>(Math.min(writes.size(), mostCommands));
         long weight = 0;
-        for (int i = 0; i < writes.size() && page.size() < MAX_COMMANDS && weight < MAX_WEIGHT; i++) {
+        for (int i = 0; i < writes.size() && page.size() < mostCommands && weight < MAX_WEIGHT; i++) {
             Entry entry = i > 0 && sharesRefusal(writes.get(i), writes.get(i - 1), page.get(i - 1))
                     ? page.get(i - 1)
                     : prepare(writes.get(i));

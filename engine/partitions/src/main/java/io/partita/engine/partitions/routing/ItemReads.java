@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -11,6 +12,7 @@ import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.validation.KeyValidation;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -51,6 +53,14 @@ final class ItemReads {
                 request,
                 reads.apply(replicaSetId(table, storageKey))
                         .get(storageKey, isStrong(request.consistent(), request.snapshot())));
+    }
+
+    /** Resolves a table of a store of one process, or returns null if there is none of that name. */
+    @Nullable
+    DirectTable direct(String name) {
+        Catalog catalog = tables.known();
+        Table table = catalog.table(name);
+        return table == null ? null : new ResolvedTable(tables, catalog, table, sets.set(0));
     }
 
     private static boolean isStrong(boolean consistent, @Nullable Snapshot snapshot) {
@@ -174,7 +184,11 @@ final class ItemReads {
     }
 
     private static BatchGetResponse answer(BatchGetRequest request, List<@Nullable Item> read) {
-        UnaryOperator<Item> projection = request.projection().prepared();
+        return answer(request.keys(), request.projection().prepared(), request.consistent(), read);
+    }
+
+    static BatchGetResponse answer(
+            List<PrimaryKey> keys, UnaryOperator<Item> projection, boolean consistent, List<@Nullable Item> read) {
         List<Item> items = new ArrayList<>(read.size());
         double units = 0;
         long bytes = 0;
@@ -182,11 +196,11 @@ final class ItemReads {
             Item item = read.get(i);
             int size = item == null ? 0 : item.sizeBytes();
             if (bytes + size > MAX_BATCH_BYTES) {
-                List<PrimaryKey> unprocessed = request.keys().subList(i, read.size());
+                List<PrimaryKey> unprocessed = keys.subList(i, read.size());
                 return new BatchGetResponse(items, unprocessed, Consumed.read(units));
             }
             bytes += size;
-            units += CapacityUnits.read(size, request.consistent());
+            units += CapacityUnits.read(size, consistent);
             if (item != null) {
                 items.add(projection.apply(item));
             }

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
@@ -86,7 +87,7 @@ public final class RoutedStore implements ItemStore {
         this.itemReads = new ItemReads(named, sets, snapshots);
         this.pageReads = new PageReads(named, sets, snapshots, freshIndexes, coordinator.isAlone());
         this.itemWrites = new ItemWrites(named, proposals);
-        this.independentWrites = new IndependentWrites(named, proposals, itemWrites);
+        this.independentWrites = new IndependentWrites(named, proposals, itemWrites, coordinator.isAlone());
         this.transactionWrites =
                 new TransactionWrites(named, sets, coordinator, new RangeValidation(named, snapshots, pageReads));
         this.coordinator = coordinator;
@@ -110,6 +111,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public BatchGetResponse batchGet(BatchGetRequest request) {
         return itemReads.batchGet(request);
+    }
+
+    @Override
+    public @Nullable DirectTable direct(String table) {
+        return coordinator.isAlone() ? itemReads.direct(table) : null;
     }
 
     /** Throws if {@link #batchGet} would refuse the request as a whole. */
@@ -230,7 +236,8 @@ public final class RoutedStore implements ItemStore {
                 new LockRouter(
                         coordinator.tokenHomes(),
                         (home, share) -> sets.set(home).lock(share)),
-                this);
+                this,
+                table -> tables.mayHaveItems(table, coordinator.isAlone()));
     }
 
     @Override

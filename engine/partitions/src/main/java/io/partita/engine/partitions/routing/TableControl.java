@@ -504,4 +504,16 @@ public final class TableControl {
         checkOpen();
         return catalog.refreshed().tables().stream().map(Table::name).toList();
     }
+
+    /** Whether a table exists, and is not known to be empty. Only a store of one process has exact sizes at hand. */
+    boolean mayHaveItems(String name, boolean isEmbedded) {
+        Table table = catalog.catalog().table(name);
+        return table != null
+                && (!isEmbedded
+                        || sets.set(0)
+                                        .sizes(table.id())
+                                        .getOrDefault(table.id(), Size.ZERO)
+                                        .items()
+                                != 0);
+    }
 }

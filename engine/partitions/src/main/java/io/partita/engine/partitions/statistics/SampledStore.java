@@ -1,8 +1,8 @@
 package io.partita.engine.partitions.statistics;
 
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
 import io.partita.engine.api.request.Consumed;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A store with statistics. It counts the writes that pass through it, so that they are renewed in time. Safe for any number of threads. */
-public final class SampledStore extends ForwardingStore {
+public final class SampledStore extends ReadThroughStore {
     private final StatisticsKeeper keeper;
 
     public SampledStore(ItemStore store, EngineParts engine) {

@@ -1,8 +1,8 @@
 package io.partita.engine.server.gate;
 
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.ForeignTimes;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * An engine as the operations of a server see it. A write with a schema version comes from a query layer, which has kept the rules of
  * that version. Any other write to a table with rules passes the {@link Gate}. Safe to share between threads.
  */
-public final class GatedStore extends ForwardingStore {
+public final class GatedStore extends ReadThroughStore {
 
     private final ItemStore store;
     private final Gate gate;

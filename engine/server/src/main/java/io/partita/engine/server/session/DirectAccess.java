@@ -26,6 +26,7 @@ import io.partita.engine.server.session.StandingRights.Right;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +48,13 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
                 null,
                 () -> batch.keys().stream().map(PrimaryKey::partition).toList(),
                 false);
+    }
+
+    /** Whether the user may read any keys of a table, alone or in batches, until a policy changes. */
+    boolean allowsAllKeys(String table) {
+        return Stream.of(Action.GET_ITEM, Action.BATCH_GET_ITEM)
+                .allMatch(action -> allows(action, table, null, List::of, false)
+                        && standing.stands(new Right(action, table, null, false), permission.ofUser()));
     }
 
     boolean allows(QueryRequest query) {

@@ -125,8 +125,12 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
 
         AdmittedUser(Authentication.Admission admission, InetSocketAddress peer) {
             this.admission = admission;
-            this.origin =
-                    new SessionStore.Origin(admission, peer, endpoints.observer(), new StandingRights(tables.store()));
+            this.origin = new SessionStore.Origin(
+                    admission,
+                    peer,
+                    endpoints.observer(),
+                    new StandingRights(tables.store()),
+                    new PermittedTables(tables));
         }
 
         @Override
@@ -151,6 +155,15 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
                 return true;
             } catch (ServiceException revoked) {
                 return false;
+            }
+        }
+
+        @Override
+        public @Nullable Object policies() {
+            try {
+                return admission.caller().get().permission().ofUser();
+            } catch (ServiceException revoked) {
+                return revoked;
             }
         }
 

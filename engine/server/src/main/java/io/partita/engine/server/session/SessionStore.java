@@ -2,6 +2,7 @@ package io.partita.engine.server.session;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -66,7 +67,16 @@ final class SessionStore extends ForwardingStore {
 
     /** Who makes the calls, and who is told of them. */
     record Origin(
-            Authentication.Admission admission, InetSocketAddress peer, Observer observer, StandingRights rights) {}
+            Authentication.Admission admission,
+            InetSocketAddress peer,
+            Observer observer,
+            StandingRights rights,
+            PermittedTables permitted) {
+        void observe(String operation, Authentication.Caller caller, long began, @Nullable ServiceException failure) {
+            observer.answered(
+                    new Observer.Exchange(null, peer, operation, caller.name(), 0, System.nanoTime() - began, failure));
+        }
+    }
 
     SessionStore(
             ItemStore requests,
@@ -104,6 +114,12 @@ final class SessionStore extends ForwardingStore {
                 access -> access.allows(request),
                 () -> store.batchGet(request),
                 () -> super.batchGet(request));
+    }
+
+    @Override
+    public @Nullable DirectTable direct(String table) {
+        Origin origin = origins.get();
+        return isSingleServer ? origin.permitted().find(table, origin) : null;
     }
 
     @Override
@@ -233,11 +249,11 @@ final class SessionStore extends ForwardingStore {
             long began = System.nanoTime();
             try {
                 T answer = direct.get();
-                observe(origin, operation, caller, began, null);
+                origin.observe(operation, caller, began, null);
                 return answer;
             } catch (StoreException failure) {
                 if (isFinal(failure.code(), System.nanoTime() - began)) {
-                    observe(origin, operation, caller, began, ServiceException.of(failure));
+                    origin.observe(operation, caller, began, ServiceException.of(failure));
                     throw failure;
                 }
             }
@@ -250,16 +266,5 @@ final class SessionStore extends ForwardingStore {
         return ANSWERS.contains(code)
                 || code == ErrorCode.UNKNOWN_OUTCOME
                 || (code == ErrorCode.UNAVAILABLE && nanos > PROMPT_NANOS);
-    }
-
-    private static void observe(
-            Origin origin,
-            String operation,
-            Authentication.Caller caller,
-            long began,
-            @Nullable ServiceException failure) {
-        origin.observer()
-                .answered(new Observer.Exchange(
-                        null, origin.peer(), operation, caller.name(), 0, System.nanoTime() - began, failure));
     }
 }

@@ -76,7 +76,9 @@ final class BatchKeyReader {
                 keys.size() <= BatchGetRequest.MAX_KEYS,
                 read.workers().pause(),
                 schema,
-                chunk -> new BatchGetRequest(path.table().name(), chunk, projection, consistent));
+                path.table().name(),
+                projection,
+                consistent);
         if (isOneKey(path, read.arguments()) && MixedTimes.areInKeyOf(path.table())) {
             // Writers in two time zones can store both kinds of one moment, so both are read before the older
             // spellings.

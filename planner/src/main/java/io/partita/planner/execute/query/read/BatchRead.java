@@ -1,8 +1,8 @@
 package io.partita.planner.execute.query.read;
 
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.BatchBackoff;
@@ -12,13 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Function;
 
 /**
  * Up to 100 items by their keys, in the order of the keys. What the store leaves unprocessed is asked for again, with
  * growing pauses, for as long as the store gets on.
  *
- * @param request of one table; its projection holds the key attributes
+ * @param projection holds the key attributes
  * @param isOnly whether one batch is all that the access reads
  */
 record BatchRead(
@@ -26,10 +25,12 @@ record BatchRead(
         boolean isOnly,
         Workers.Pause pause,
         KeySchema schema,
-        Function<List<PrimaryKey>, BatchGetRequest> request) {
+        String table,
+        Projection projection,
+        boolean consistent) {
 
     List<Item> read(List<PrimaryKey> keys) {
-        BatchGetResponse response = store.batchGet(request.apply(keys), isOnly);
+        BatchGetResponse response = store.getEach(table, keys, projection, consistent, isOnly);
         if (response.unprocessed().isEmpty()) {
             return response.items();
         }
@@ -41,7 +42,7 @@ record BatchRead(
         while (!unprocessed.isEmpty()) {
             backoff.after(sent, unprocessed.size());
             sent = unprocessed.size();
-            response = store.batchGet(request.apply(unprocessed), false);
+            response = store.getEach(table, unprocessed, projection, consistent, false);
             collect(response.items(), found);
             unprocessed = response.unprocessed();
         }

@@ -56,11 +56,7 @@ final class FetchedItems implements Cursor<Item> {
                 || (!read.store().isInThisProcess()
                         && indexes.stream().anyMatch(index -> read.isCurrent(table, index)));
         BatchRead batch = new BatchRead(
-                read.store(),
-                false,
-                read.workers().pause(),
-                schema,
-                keys -> new BatchGetRequest(table.name(), keys, projection, consistent));
+                read.store(), false, read.workers().pause(), schema, table.name(), projection, consistent);
         int chunk = (int) Math.min(
                 BatchGetRequest.MAX_KEYS,
                 read.demand().likely() > 0

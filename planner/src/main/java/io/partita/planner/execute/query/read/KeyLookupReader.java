@@ -2,7 +2,6 @@ package io.partita.planner.execute.query.read;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.request.GetRequest;
 import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
@@ -26,9 +25,9 @@ final class KeyLookupReader {
 
     /** The item, whether it qualifies or not, or null. */
     static @Nullable Item item(AccessRead read, SqlTable table, PrimaryKey key) {
-        GetRequest request = new GetRequest(
-                table.name(), key, ReadPaths.filteredHere(table, read.access()), read.isConsistent(null));
-        return read.store().get(request).item();
+        return read.store()
+                .get(table.name(), key, ReadPaths.filteredHere(table, read.access()), read.isConsistent(null))
+                .item();
     }
 
     static Cursor<Item> cursor(AccessRead read, @Nullable Item item) {

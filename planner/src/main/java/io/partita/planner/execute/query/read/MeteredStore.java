@@ -2,11 +2,11 @@ package io.partita.planner.execute.query.read;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Projection;
+import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.reduction.Reduction;
-import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
-import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
@@ -16,6 +16,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.BatchBackoff;
 import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.access.TableHandle;
 import io.partita.planner.execute.access.UndoingStore;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -83,11 +84,12 @@ public final class MeteredStore {
     }
 
     /** An access that is alone in its plan reads only one item so, which is one state as it is. */
-    GetResponse get(GetRequest request) {
+    GetResponse get(String table, PrimaryKey key, Projection projection, boolean consistent) {
         checkRead();
         try {
-            GetResponse response =
-                    execution.apply(() -> store.get(state.allowsOwnState() ? request : request.in(state.snapshot())));
+            GetResponse response = execution.apply(
+                    () -> TableHandle.open(store, table, state.allowsOwnState() ? null : state.snapshot())
+                            .get(key, projection, consistent));
             tally(response.consumed(), 1, response.item() == null ? 0 : 1);
             return response;
         } catch (StoreException failure) {
@@ -96,13 +98,14 @@ public final class MeteredStore {
     }
 
     /** @param isOnly whether the access has no other keys and no other reads */
-    BatchGetResponse batchGet(BatchGetRequest request, boolean isOnly) {
+    BatchGetResponse getEach(
+            String table, List<PrimaryKey> keys, Projection projection, boolean consistent, boolean isOnly) {
         checkRead();
         try {
             BatchGetResponse response = read(
-                    snapshot -> store.batchGet(request.in(snapshot)),
+                    snapshot -> TableHandle.open(store, table, snapshot).getEach(keys, projection, consistent),
                     isOnly ? answer -> answer.unprocessed().isEmpty() : null);
-            int read = request.keys().size() - response.unprocessed().size();
+            int read = keys.size() - response.unprocessed().size();
             tally(response.consumed(), read, response.items().size());
             return response;
         } catch (StoreException failure) {

@@ -7,8 +7,6 @@ import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
-import io.partita.engine.api.request.BatchGetRequest;
-import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.ReadOptions;
@@ -158,17 +156,13 @@ final class UniqueReader {
         if (keys.size() <= 1) {
             return Cursor.of(keys.stream()
                     .map(key -> read.store()
-                            .get(new GetRequest(table, key, projection, isConsistent))
+                            .get(table, key, projection, isConsistent)
                             .item())
                     .filter(Objects::nonNull)
                     .toList());
         }
-        BatchRead batch = new BatchRead(
-                read.store(),
-                false,
-                read.workers().pause(),
-                schema,
-                chunk -> new BatchGetRequest(table, chunk, projection, isConsistent));
+        BatchRead batch =
+                new BatchRead(read.store(), false, read.workers().pause(), schema, table, projection, isConsistent);
         return new BatchedItems(
                         BatchKeyReader.chunks(keys),
                         batch,

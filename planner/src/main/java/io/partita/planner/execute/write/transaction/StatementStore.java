@@ -33,6 +33,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.access.TableHandle;
 import io.partita.planner.execute.access.UndoingStore;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -89,16 +90,17 @@ final class StatementStore implements UndoingStore {
         beforeRead();
         ItemId id = new ItemId(request.table(), request.key());
         if (!isKept(id)) {
-            return store.get(request.in(snapshot(request.snapshot())));
+            return handle(request.table(), request.snapshot())
+                    .get(request.key(), request.projection(), request.consistent());
         }
         StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
         Item item = kept(id, SeenAttributes.of(null, request.projection()), stored);
         return new GetResponse(item == null ? null : request.projection().apply(item), stored.takeConsumed());
     }
 
-    /** The snapshot of a read by key. A cursor that outlasts a SERIALIZABLE transaction stays in its snapshot. */
-    private @Nullable Snapshot snapshot(@Nullable Snapshot asked) {
-        return asked == null ? transaction.snapshotOfKeys() : asked;
+    /** Opens a table below the transaction. A cursor that outlasts a SERIALIZABLE transaction stays in its snapshot. */
+    private TableHandle handle(String table, @Nullable Snapshot asked) {
+        return TableHandle.open(store, table, asked == null ? transaction.snapshotOfKeys() : asked);
     }
 
     /** Whether the transaction answers for the item, and not the store. */
@@ -135,19 +137,19 @@ final class StatementStore implements UndoingStore {
         List<PrimaryKey> others = new ArrayList<>(request.keys());
         others.removeIf(key -> isKept(new ItemId(request.table(), key)));
         if (others.size() == request.keys().size()) {
-            return store.batchGet(request.in(snapshot(request.snapshot())));
+            return handle(request.table(), request.snapshot())
+                    .getEach(request.keys(), request.projection(), request.consistent());
         }
         KeySchema schema = transaction.tables().current(request.table()).key();
         StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
         Map<PrimaryKey, Item> found = kept(request, schema, stored);
         BatchGetResponse rest = others.isEmpty()
                 ? new BatchGetResponse(List.of(), List.of(), Consumed.NOTHING)
-                : store.batchGet(new BatchGetRequest(
-                        request.table(),
-                        others,
-                        MergedRead.withKeys(request.projection(), OwnEntries.names(schema)),
-                        request.consistent(),
-                        snapshot(request.snapshot())));
+                : handle(request.table(), request.snapshot())
+                        .getEach(
+                                others,
+                                MergedRead.withKeys(request.projection(), OwnEntries.names(schema)),
+                                request.consistent());
         rest.items().forEach(item -> found.put(KeyValues.of(schema, item), item));
         List<Item> items = request.keys().stream()
                 .map(found::get)

@@ -9,11 +9,11 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
-import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.access.TableHandle;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class StoredItems {
     }
 
     private @Nullable Item get(ItemId id) {
-        GetResponse response = store.get(new GetRequest(id.table(), id.key(), Projection.ALL, true, snapshot));
+        GetResponse response = TableHandle.open(store, id.table(), snapshot).get(id.key(), Projection.ALL, true);
         consumed = consumed.plus(response.consumed());
         return response.item();
     }
@@ -72,7 +72,7 @@ public final class StoredItems {
             List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
             BatchGetResponse response;
             try {
-                response = store.batchGet(new BatchGetRequest(table, some, Projection.ALL, true, snapshot));
+                response = TableHandle.open(store, table, snapshot).getEach(some, Projection.ALL, true);
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.ACCESS_DENIED) {
                     throw failure;

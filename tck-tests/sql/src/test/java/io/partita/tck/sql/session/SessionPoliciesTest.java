@@ -28,8 +28,12 @@ import io.partita.engine.server.identity.KeyRecord;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.protocol.Observer;
 import io.partita.planner.PreparedQuery;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.session.service.Sessions;
+import io.partita.session.service.WatchedSession;
 import io.partita.session.wire.Messages;
 import io.partita.session.wire.Protocol;
 import io.partita.session.wire.SessionRequest;
@@ -333,5 +337,81 @@ class SessionPoliciesTest {
     private void change(UnaryOperator<Identities> change) throws IOException {
         Identities unused = file.change(change::apply);
         assertThat(identities.refresh()).isTrue();
+    }
+
+    @Test
+    void readsByKeyAreLoggedAndFollowAChangeOfPolicy() throws Exception {
+        List<String> reads =
+                List.of("SELECT id FROM shared WHERE id = 'bob'", "SELECT id FROM shared WHERE id IN ('bob', 'cy')");
+        try (Connection user = connect(anna, "server")) {
+            exchanges.clear();
+            assertThat(reads).map(read -> answer(user, read)).containsOnly("bob");
+            assertThat(exchanges).extracting(Observer.Exchange::operation).contains("GetItem", "BatchGetItem");
+            change(all -> all.putPolicy("own", POLICY.replace("table/shared", "table/other")));
+            assertThat(reads)
+                    .map(read -> answer(user, read))
+                    .allMatch(refusal -> refusal.contains("is not authorized"));
+        }
+    }
+
+    @Test
+    void theNextSessionOfAUserKeepsHerPlansUntilHerPoliciesChange() throws Exception {
+        run(owner, "CREATE TABLE desks (nr INT PRIMARY KEY, sitter VARCHAR(9))");
+        String query = "SELECT name FROM staff, desks WHERE nr = 1 AND id = sitter";
+        Plan first = planInASession(query);
+        assertThat(planInASession(query)).isSameAs(first);
+        change(all -> all.attach("anna", "full-access"));
+        assertThat(planInASession(query)).isNotSameAs(first);
+    }
+
+    @Test
+    void theNextSessionOfAUserSeesNewAttributes() throws Exception {
+        String query = "SELECT * FROM shared a JOIN shared b ON a.id = b.id";
+        assertThat(planInASession(query).toString()).doesNotContain("colour");
+        run(owner, "INSERT INTO shared VALUE {'id': 'cy', 'colour': 'red'}");
+        assertThat(planInASession(query).toString()).contains("colour");
+    }
+
+    /** A client cannot know when the server has noticed its end, so this enters and leaves as a protocol does. */
+    private Plan planInASession(String query) {
+        Sessions sessions = (Sessions) server.sessions().service();
+        WatchedSession session = new QuietSession();
+        try {
+            return sessions.admit(
+                            session,
+                            server.sessions().find(anna.id(), server.address()).user(),
+                            "")
+                    .engine()
+                    .prepare(query, SessionOptions.DEFAULT)
+                    .plan();
+        } finally {
+            sessions.leave(session);
+        }
+    }
+
+    private static final class QuietSession implements WatchedSession {
+        @Override
+        public void look() {}
+
+        @Override
+        public void cancel() {}
+
+        @Override
+        public long heldBytes() {
+            return 0;
+        }
+
+        @Override
+        public long spilledBytes() {
+            return 0;
+        }
+
+        @Override
+        public void end(QueryException reason) {
+            throw reason;
+        }
+
+        @Override
+        public void disconnected() {}
     }
 }

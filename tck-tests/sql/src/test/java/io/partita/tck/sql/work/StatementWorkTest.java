@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import io.partita.pgwire.PostgresqlListener;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ final class StatementWorkTest {
             READ_BY_KEY                0         0         1         0         0         0         0         0
             READ_BY_UNIQUE             0         0         0         1         1         0         0         0
             READ_TEN_CHILDREN          0         0         0         1        10         0         0         0
-            JOIN_FOUR_TABLES           0         0         5         1         2         0         0         0
+            JOIN_FOUR_TABLES           0         0         4         1         2         0         0         0
             UPDATE_BY_KEY              2        80         1         0         0         1         1         0
             UPDATE_INDEXED             4       177         1         0         0         1         1         0
             INSERT_PLAIN               3       125         1         0         0         1         1         0
@@ -37,8 +39,8 @@ final class StatementWorkTest {
             PGBENCH                    9       455         9         0         0         1         1         0
             BATCH_OF_100             517     40668       400         0         0         1         1         0
             COPY_OF_100              520     41151       602         0         0         1         1         0
-            LOCK_500                   4       604      1503        16      1000         1         1         0
-            LOCK_AND_UPDATE            5       163         7         0         0         1         1         0
+            LOCK_500                   4       604      1004        16      1000         1         1         0
+            LOCK_AND_UPDATE            5       163         6         0         0         1         1         0
             """;
 
     @ParameterizedTest
@@ -100,5 +102,23 @@ final class StatementWorkTest {
             server.takeCounts().forEach((effort, count) -> least.merge(effort, count, Math::min));
         }
         return least;
+    }
+
+    @Test
+    void thousandsOfPlainRowsShareASync() throws Exception {
+        try (CountedServer server = new CountedServer();
+                Connection session = server.connect("execution=server&silenceTimeout=60");
+                Statement statement = session.createStatement()) {
+            statement.execute("CREATE TABLE numbers (n INT PRIMARY KEY)");
+            try (PreparedStatement insert = session.prepareStatement("INSERT INTO numbers VALUES (?)")) {
+                for (int row = 0; row < 5_000; row++) {
+                    insert.setInt(1, row);
+                    insert.addBatch();
+                }
+                server.takeCounts();
+                assertThat(insert.executeBatch()).containsOnly(1);
+            }
+            assertThat(server.takeCounts()).containsEntry(Effort.SYNCS, 2);
+        }
     }
 }
