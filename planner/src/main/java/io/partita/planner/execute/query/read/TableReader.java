@@ -113,17 +113,22 @@ public final class TableReader {
                     && range.order().terms().isEmpty()
                     && !isOfOtherSegment(access)
                     && ((range.reach() != Reach.EQUALITY && !keepsOrder)
-                            || !context.store().capabilities().hasItemsInProcess());
+                            || reducesShortReads(context.store().capabilities(), keepsOrder));
         } else if (access.path() instanceof KeyLookup || access.path() instanceof BatchKeyLookup) {
             return false;
         }
-        // An item collection is mostly small, so only a network makes up for the preparation.
+
         Capabilities store = context.store().capabilities();
         return store.reductions()
-                && !store.hasItemsInProcess()
+                && reducesShortReads(store, keepsOrder)
                 && !isOfOtherSegment(access)
                 && QueryReader.isOneSequence(access.path(), context.arguments())
                 && (!keepsOrder || QueryReader.arePagesInOrder(access.path(), context.arguments()));
+    }
+
+    /** An item collection is mostly small, so passing its rows through a reducer pays only across a network. A server also groups and sorts there, for the sake of the large ones. */
+    private static boolean reducesShortReads(Capabilities store, boolean keepsOrder) {
+        return keepsOrder ? !store.hasItemsInProcess() : !store.isEmbedded();
     }
 
     /** The results of some work on all pages of an access, in an order that depends only on the items. */

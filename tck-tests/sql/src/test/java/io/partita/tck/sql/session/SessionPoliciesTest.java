@@ -80,6 +80,7 @@ class SessionPoliciesTest {
             "SELECT body FROM notes WHERE id = 'anna'",
             "UPDATE notes SET body = 'mine' WHERE id = 'anna'",
             "SELECT name FROM staff WHERE id = 'bob'",
+            "SELECT s.name, n.body FROM staff s, notes n WHERE s.id = 'bob' AND n.id = 'anna'",
             "SELECT CURRENT_USER",
             "SELECT * FROM shared");
     private static final List<String> REFUSED = List.of(
