@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One table as the executor reads it by key. One side sends requests, and the other calls the engine in this process. Both give the same items, units and failures. */
-public sealed interface TableHandle permits RequestHandle, EngineHandle {
+public interface TableHandle {
     /** Opens a table for the reads at hand, in a snapshot or, with null, as it is now. */
     static TableHandle open(ItemStore store, String table, @Nullable Snapshot state) {
         RequestHandle requests = new RequestHandle(store, table, state);

@@ -176,13 +176,13 @@ final class ManyWritesTest {
     void aBatchThatIsCancelledFailsItsRest() {
         Execution execution = Execution.of(OPTIONS);
         atWrite(10, execution::cancel);
-        List<BatchResult> results = batch("INSERT INTO orders (customer, day) VALUES ('c', ?)", execution, days(1_200));
-        assertThat(results.subList(0, 500)).containsOnly(new BatchResult.Done(1));
-        assertThat(results.subList(500, 1_200))
+        List<BatchResult> results = batch("INSERT INTO orders (customer, day) VALUES ('c', ?)", execution, days(5_200));
+        assertThat(results.subList(0, 2_500)).containsOnly(new BatchResult.Done(1));
+        assertThat(results.subList(2_500, 5_200))
                 .allSatisfy(result -> assertThat(
                                 ((BatchResult.Failed) result).failure().code())
                         .isEqualTo(QueryErrorCode.CANCELLED));
-        assertThat(stored()).isEqualTo(500);
+        assertThat(stored()).isEqualTo(2_500);
     }
 
     /** Refuses the writes with these numbers, counted from now on, as a store does whose indexes lag. */

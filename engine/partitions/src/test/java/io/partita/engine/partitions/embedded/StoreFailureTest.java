@@ -294,13 +294,13 @@ final class StoreFailureTest {
             createTable(store);
             ordered.failAfter(2, ErrorCode.STORAGE_FULL);
             List<WriteOutcome> outcomes =
-                    writeEach(store, IntStream.range(0, 1_200).toArray());
-            // A page of 500 is one commit, and the third page is the first that fails.
-            assertThat(codes(outcomes.subList(0, 1_000))).containsOnlyNulls();
-            assertThat(codes(outcomes.subList(1_000, 1_200))).containsOnly(ErrorCode.STORAGE_FULL);
-            assertThat(store.describeTable("table").size().items()).isEqualTo(1_000);
+                    writeEach(store, IntStream.range(0, 5_200).toArray());
+            // A page of 2,500 is one commit, and the third page is the first that fails.
+            assertThat(codes(outcomes.subList(0, 5_000))).containsOnlyNulls();
+            assertThat(codes(outcomes.subList(5_000, 5_200))).containsOnly(ErrorCode.STORAGE_FULL);
+            assertThat(store.describeTable("table").size().items()).isEqualTo(5_000);
             ordered.failWith(null);
-            assertThat(codes(writeEach(store, 1_100))).containsOnlyNulls();
+            assertThat(codes(writeEach(store, 5_100))).containsOnlyNulls();
         }
     }
 

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /** The tables that one caller may read directly. A decision holds until her policies or any definition change. Safe for any number of threads. */
 final class PermittedTables {
     private final SessionEntrance.Tables tables;
-    private final Map<String, Decision> decisions = new ConcurrentHashMap<>();
+    private final Map<String, TablePermit> decisions = new ConcurrentHashMap<>();
 
     /** The permitted table is null if the policies have to see each read. */
-    private record Decision(
+    private record TablePermit(
             @Nullable Permissions user,
             DirectTable resolved,
             @Nullable DirectTable permitted) {}
@@ -34,7 +34,7 @@ final class PermittedTables {
         try {
             Authentication.Caller caller = origin.admission().caller().get();
             tables.states().checkUsable(table);
-            Decision known = decisions.get(table);
+            TablePermit known = decisions.get(table);
             return known != null
                             && known.user() == caller.permission().ofUser()
                             && known.resolved().isCurrent()
@@ -54,7 +54,7 @@ final class PermittedTables {
                 ? new ObservedTable(resolved, origin, caller)
                 : null;
         decisions.values().removeIf(decision -> !decision.resolved().isCurrent());
-        decisions.put(table, new Decision(caller.permission().ofUser(), resolved, permitted));
+        decisions.put(table, new TablePermit(caller.permission().ofUser(), resolved, permitted));
         return permitted;
     }
 
