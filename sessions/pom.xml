@@ -26,5 +26,10 @@
       <artifactId>partita-tck-fixtures</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.partita</groupId>
+      <artifactId>partita-engine-partitions</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

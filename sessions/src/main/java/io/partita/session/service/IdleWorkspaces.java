@@ -28,8 +28,11 @@ final class IdleWorkspaces {
         this.nanoTime = nanoTime;
     }
 
+    /** A workspace that has run no statement has nothing to keep or to close. */
     synchronized void add(Object key, UserWorkspace workspace) {
-        kept.add(new IdleWorkspace(key, workspace, nanoTime.getAsLong()));
+        if (workspace.isOpen()) {
+            kept.add(new IdleWorkspace(key, workspace, nanoTime.getAsLong()));
+        }
     }
 
     /** Removes and returns a workspace that the user can go on with, or returns null. */

@@ -46,6 +46,10 @@ public final class UserWorkspace {
         return engine;
     }
 
+    boolean isOpen() {
+        return engine != null;
+    }
+
     /** Prepares it for a first session again. Returns false if the user's policies have changed since it was made. */
     @SuppressWarnings("ReferenceEquality") // Policies are replaced when they change.
     boolean resume(SessionService.User next) {

@@ -38,6 +38,9 @@ public record Capabilities(
         boolean spacesExpiryChanges,
         boolean orderedKeys,
         boolean besideItems) {
+    /** The most writes that share a sync in an engine that {@linkplain #hasItemsInProcess is in this process}. */
+    public static final int WRITES_PER_SYNC = 2_500;
+
     /** The capabilities of an endpoint that changes a time to live at any time. */
     public Capabilities(
             String endpoint,

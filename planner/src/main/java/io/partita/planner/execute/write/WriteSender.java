@@ -1,5 +1,6 @@
 package io.partita.planner.execute.write;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class WriteSender {
     /** The most writes, and about the most bytes, between two looks at the execution. */
     static final int CHUNK_WRITES = 500;
-
-    /** An engine in this process takes more puts at once, which spares it syncs. Other writes do not show how large their rows are. */
-    private static final int LOCAL_CHUNK_PUTS = 2_500;
 
     static final long CHUNK_BYTES = 4L << 20;
 
@@ -94,10 +92,11 @@ final class WriteSender {
      */
     List<WriteResult> execute(List<? extends @Nullable PendingWrite> writes) {
         List<WriteResult> results = new ArrayList<>(writes.size());
+        // Only puts show how large their rows are, so only they may fill a whole sync.
         int most = context.store().capabilities().hasItemsInProcess()
                         && writes.stream()
                                 .allMatch(write -> write == null || write.request() instanceof WriteRequest.Put)
-                ? LOCAL_CHUNK_PUTS
+                ? Capabilities.WRITES_PER_SYNC
                 : CHUNK_WRITES;
         while (results.size() < writes.size()) {
             int end = endOfChunk(writes, results.size(), most);

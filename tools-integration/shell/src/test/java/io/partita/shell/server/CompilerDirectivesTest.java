@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class CompilerDirectivesTest {
     /** Installs the directives, and prints those that the JVM has then. */
     public static void main(String[] arguments) throws JMException {
+        CompilerDirectives.warnOfUnknownSetting();
         CompilerDirectives.install();
         System.out.println(ManagementFactory.getPlatformMBeanServer()
                 .invoke(
@@ -28,10 +29,10 @@ final class CompilerDirectivesTest {
                         null));
     }
 
-    private static String outputWithTemporaryFilesIn(Path directory) throws IOException, InterruptedException {
+    private static String outputWith(String property) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Djava.io.tmpdir=" + directory,
+                        "-D" + property,
                         "-cp",
                         System.getProperty("java.class.path"),
                         CompilerDirectivesTest.class.getName())
@@ -46,17 +47,23 @@ final class CompilerDirectivesTest {
     void aJvmWithoutOptionsTakesThem(@TempDir Path directory) throws Exception {
         Path temporary = Files.createDirectory(directory.resolve("two words"));
 
-        assertThat(outputWithTemporaryFilesIn(temporary))
+        assertThat(outputWith("java.io.tmpdir=" + temporary))
                 .contains("io/netty/*.*", "Exclude:true")
-                .doesNotContain("has taken no");
+                .doesNotContain("has taken no", "quick or full");
         assertThat(temporary).isEmptyDirectory();
     }
 
     @Test
     void aFailureOnlyWarns(@TempDir Path directory) throws Exception {
-        assertThat(outputWithTemporaryFilesIn(directory.resolve("missing")))
+        assertThat(outputWith("java.io.tmpdir=" + directory.resolve("missing")))
                 .contains("has taken no")
                 .doesNotContain("Exclude:true");
+    }
+
+    @Test
+    void anUnknownSettingOnlyWarnsAServer() throws Exception {
+        assertThat(outputWith(CompilerDirectives.PROPERTY + "=fast"))
+                .contains("must be quick or full, not fast; the server starts with its default");
     }
 
     @Test

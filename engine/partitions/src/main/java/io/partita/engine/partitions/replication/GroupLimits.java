@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.replication;
 
+import io.partita.engine.api.Capabilities;
+
 /**
  * The bounds of what is committed together.
  *
@@ -11,7 +13,7 @@ public record GroupLimits(int commands, int bytes) {
     public static final GroupLimits DEFAULT = new GroupLimits(1_024, 8 << 20);
 
     /** The limits of a store of one process, in which a group is one sync. */
-    public static final GroupLimits EMBEDDED = new GroupLimits(2_500, 8 << 20);
+    public static final GroupLimits EMBEDDED = new GroupLimits(Capabilities.WRITES_PER_SYNC, 8 << 20);
 
     public GroupLimits {
         if (commands < 1 || bytes < 1) {

@@ -78,15 +78,24 @@ final class ItemReads {
     }
 
     private static byte[] storageKey(Table table, GetRequest request) {
-        KeyValidation.check(table.key(), request.key());
+        byte[] storageKey = storageKey(table, request.key());
         request.projection().checkDistinct();
-        return table.items().keyOf(request.key());
+        return storageKey;
+    }
+
+    static byte[] storageKey(Table table, PrimaryKey key) {
+        KeyValidation.check(table.key(), key);
+        return table.items().keyOf(key);
+    }
+
+    static Consumed consumed(@Nullable Item item, boolean consistent) {
+        return Consumed.read(CapacityUnits.read(item == null ? 0 : item.sizeBytes(), consistent));
     }
 
     private static GetResponse response(GetRequest request, @Nullable Item item) {
-        Consumed consumed =
-                Consumed.read(CapacityUnits.read(item == null ? 0 : item.sizeBytes(), request.consistent()));
-        return new GetResponse(item == null ? null : request.projection().apply(item), consumed);
+
+        return new GetResponse(
+                item == null ? null : request.projection().apply(item), consumed(item, request.consistent()));
     }
 
     private static int replicaSetId(Table table, byte[] storageKey) {

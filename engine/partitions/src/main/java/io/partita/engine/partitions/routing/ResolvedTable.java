@@ -4,9 +4,7 @@ import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetResponse;
-import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetResponse;
-import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.replicaset.SetReads;
@@ -23,22 +21,16 @@ record ResolvedTable(Tables tables, Catalog catalog, Table table, SetReads set) 
 
     @Override
     public GetResponse get(PrimaryKey key, boolean consistent) {
-        Item item = set.get(storageKey(key), true);
-        return new GetResponse(
-                item, Consumed.read(CapacityUnits.read(item == null ? 0 : item.sizeBytes(), consistent)));
+        Item item = set.get(ItemReads.storageKey(table, key), true);
+        return new GetResponse(item, ItemReads.consumed(item, consistent));
     }
 
     @Override
     public BatchGetResponse getEach(List<PrimaryKey> keys, boolean consistent) {
         List<byte[]> storageKeys = new ArrayList<>(keys.size());
         for (PrimaryKey key : keys) {
-            storageKeys.add(storageKey(key));
+            storageKeys.add(ItemReads.storageKey(table, key));
         }
         return ItemReads.answer(keys, UnaryOperator.identity(), consistent, set.getEach(storageKeys, true));
-    }
-
-    private byte[] storageKey(PrimaryKey key) {
-        KeyValidation.check(table.key(), key);
-        return table.items().keyOf(key);
     }
 }

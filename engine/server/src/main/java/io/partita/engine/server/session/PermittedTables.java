@@ -53,7 +53,12 @@ final class PermittedTables {
         DirectTable permitted = new DirectAccess(tables, caller.permission(), origin.rights()).allowsAllKeys(table)
                 ? new ObservedTable(resolved, origin, caller)
                 : null;
-        decisions.values().removeIf(decision -> !decision.resolved().isCurrent());
+        // A new catalog outdates all decisions, so one of them stands for the others.
+        if (decisions.values().stream()
+                .limit(1)
+                .anyMatch(decision -> !decision.resolved().isCurrent())) {
+            decisions.clear();
+        }
         decisions.put(table, new TablePermit(caller.permission().ofUser(), resolved, permitted));
         return permitted;
     }

@@ -54,8 +54,11 @@ final class RocksDatabase implements AutoCloseable {
     private static final long LOG_FILE_BYTES = 1 << 20;
     private static final long STALL_PAUSE_NANOS = 100_000;
 
-    /** A space, the id of a keyspace, and the first byte of a hash. */
-    static final int HINT_PREFIX_BYTES = 6;
+    /** A space and the id of a keyspace. */
+    static final int KEYSPACE_BYTES = 5;
+
+    /** A keyspace and the first byte of a hash. */
+    static final int HINT_PREFIX_BYTES = KEYSPACE_BYTES + 1;
 
     /** The blob at the beginning of a batch that was written when all before it was synced; see {@link LogRepair}. */
     static final byte ALL_BEFORE_IS_DURABLE = 'D';

@@ -4,7 +4,7 @@ import io.partita.engine.storage.key.KeyOrder;
 
 /** Counts cached runs by the first bytes of their keys, which name a table or index. A write to one without runs then needs no search. For one thread at a time. */
 final class RunCounts {
-    private static final int PREFIX_BYTES = 5;
+
     private static final int SLOTS = 1_021;
 
     private final int[] counts = new int[SLOTS];
@@ -23,6 +23,6 @@ final class RunCounts {
     }
 
     private static long prefix(byte[] key) {
-        return KeyOrder.word(key, 0) >>> (Long.SIZE - Byte.SIZE * PREFIX_BYTES);
+        return KeyOrder.word(key, 0) >>> (Long.SIZE - Byte.SIZE * RocksDatabase.KEYSPACE_BYTES);
     }
 }

@@ -29,9 +29,6 @@ final class SpaceReclaimer implements AutoCloseable {
     /** The deletes of one statement come in several batches, and should share a compaction. */
     private static final Duration DELAY = Duration.ofSeconds(2);
 
-    /** A space and the id of a keyspace. */
-    private static final int PREFIX_BYTES = 5;
-
     private static final long LEAST_BYTES = 4 << 20;
     private static final long LEAST_DELETES = 50_000;
 
@@ -67,7 +64,7 @@ final class SpaceReclaimer implements AutoCloseable {
     }
 
     void deleted(byte[] key) {
-        deletes.merge(new RowKey(Arrays.copyOf(key, PREFIX_BYTES)), 1L, Long::sum);
+        deletes.merge(new RowKey(Arrays.copyOf(key, RocksDatabase.KEYSPACE_BYTES)), 1L, Long::sum);
         wake();
     }
 
@@ -100,8 +97,8 @@ final class SpaceReclaimer implements AutoCloseable {
 
     private void compactIfSparse(RowKey prefix) throws RocksDBException {
         byte[] from = prefix.bytes();
-        byte[] to = Arrays.copyOf(from, PREFIX_BYTES + 2 * Long.BYTES);
-        Arrays.fill(to, PREFIX_BYTES, to.length, (byte) 0xff);
+        byte[] to = Arrays.copyOf(from, RocksDatabase.KEYSPACE_BYTES + 2 * Long.BYTES);
+        Arrays.fill(to, RocksDatabase.KEYSPACE_BYTES, to.length, (byte) 0xff);
         long tombstones = deletes.get(prefix);
         long began = System.nanoTime();
         if (began - restsUntil < 0) {

@@ -15,21 +15,30 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.plan.AggregateCall;
+import io.partita.planner.model.plan.RowNode;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class PageRunTest {
     private static final int ITEMS = 2_000;
 
     private static final class CountingPage implements ColumnPage {
         private final EncodedColumns columns = new EncodedColumns(new ItemShape(List.of("region", "amount")));
+        private final IntUnaryOperator amounts;
         private int taken;
         private int decoded;
 
+        CountingPage(IntUnaryOperator amounts) {
+            this.amounts = amounts;
+        }
+
         private Item item() {
-            return ItemEncoding.decode(ItemEncoding.encode(new ShapedItem(
-                    columns.shape(),
-                    new AttributeValue[] {AttributeValue.of("region " + taken % 10), AttributeValue.of(2)})));
+            return ItemEncoding.decode(ItemEncoding.encode(new ShapedItem(columns.shape(), new AttributeValue[] {
+                AttributeValue.of("region " + taken % 10), AttributeValue.of(amounts.applyAsInt(taken))
+            })));
         }
 
         @Override
@@ -74,10 +83,27 @@ final class PageRunTest {
                                 false,
                                 null,
                                 List.of()))));
-        CountingPage page = new CountingPage();
+        CountingPage page = new CountingPage(position -> 2);
         PageResult result = new PageRun(plan, Arguments.NONE).run(page, () -> true);
         assertThat(result.counts()).containsExactly((long) ITEMS, (long) ITEMS);
         assertThat(result.rows()).hasSize(10).extracting(row -> row.get("1")).containsOnly(AttributeValue.of(400));
         assertThat(page.decoded).isEqualTo(127 + 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1", "false, -1"})
+    void aSortWithALimitDecodesNoItemBehindItsLastRow(boolean ascending, int sign) {
+        PagePlan plan = new PagePlan(
+                List.of(),
+                new PagePlan.FirstRows(
+                        List.of(new RowNode.SortTerm(new Scalar.Attribute(Path.of("amount")), ascending, false)), 2));
+        CountingPage page = new CountingPage(position -> sign * (position == 1_500 ? -7 : position));
+
+        PageResult result = new PageRun(plan, Arguments.NONE).run(page, () -> true);
+
+        assertThat(result.rows())
+                .extracting(row -> row.get("amount"))
+                .containsExactly(AttributeValue.of(sign * -7), AttributeValue.of(0));
+        assertThat(page.decoded).isEqualTo(127 + 1);
     }
 }
