@@ -64,6 +64,7 @@
     <!-- A commit. The formatter then sees only the files that differ from it. -->
     <format.since>NONE</format.since>
     <tests.compiler.level>1</tests.compiler.level>
+    <tests.initial.heap>384m</tests.initial.heap>
     <tests.level>verify</tests.level>
     <jars.kept>false</jars.kept>
     <jars.renewed>true</jars.renewed>
@@ -694,8 +695,9 @@
               <maven.repository>${settings.localRepository}</maven.repository>
             </systemPropertyVariables>
             <!-- Tests are short and run much code once: the optimizing compiler would take more time than it saves.
-                 The processes that tests start still verify bytecode. Huge pages, which only Linux knows, spare the page faults of a new heap. -->
-            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+                 The processes that tests start still verify bytecode. Huge pages, which only Linux knows, spare the page faults of a new heap.
+                 Each growth of the metaspace would cost a full collection. -->
+            <argLine>-XX:TieredStopAtLevel=${tests.compiler.level} -XX:ReservedCodeCacheSize=240m -XX:+UseParallelGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:MetaspaceSize=256m -Xms${tests.initial.heap} -Xmx2g -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           </configuration>
         </plugin>
         <plugin>

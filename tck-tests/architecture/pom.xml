@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.partita.tck.architecture</module.name>
+    <!-- The model of all classes is large, and each growth of the heap would cost a full collection. -->
+    <tests.initial.heap>2g</tests.initial.heap>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -22,7 +23,9 @@ import io.partita.engine.api.error.RefusalReason;
 import io.partita.tck.architecture.House.Module;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -84,11 +87,20 @@ final class HouseRules {
             rules.add(noClasses()
                     .that(house.in(module))
                     .should()
-                    .dependOnClassesThat(resideInAnyPackage(house.packages(module.hidden())))
+                    .dependOnClassesThat(inPackages(house.packages(module.hidden())))
                     .because("arrows go down only")
                     .as("arrows: " + module));
         }
         return rules;
+    }
+
+    /** Matches each package once, because the classes have far more dependencies than packages. */
+    private static DescribedPredicate<JavaClass> inPackages(String... patterns) {
+        DescribedPredicate<JavaClass> resides = resideInAnyPackage(patterns);
+        Map<String, Boolean> answers = new HashMap<>();
+        return DescribedPredicate.describe(
+                resides.getDescription(),
+                type -> answers.computeIfAbsent(type.getPackageName(), name -> resides.test(type)));
     }
 
     List<ArchRule> partsOfThePlanner() {
@@ -113,8 +125,7 @@ final class HouseRules {
                 .that()
                 .resideInAPackage(planner + part + "..")
                 .should()
-                .dependOnClassesThat(
-                        resideInAnyPackage(planner + ".").and(DescribedPredicate.not(resideInAnyPackage(allowed))))
+                .dependOnClassesThat(inPackages(planner + ".").and(DescribedPredicate.not(inPackages(allowed))))
                 .as("arrows of the planner: " + part);
     }
 
@@ -156,7 +167,7 @@ final class HouseRules {
         return noClasses()
                 .that(DescribedPredicate.not(resideInAnyPackage(homes)))
                 .should()
-                .dependOnClassesThat(resideInAnyPackage(packages))
+                .dependOnClassesThat(inPackages(packages))
                 .because("a library has one home")
                 .as(library + " is confined");
     }
@@ -188,6 +199,7 @@ final class HouseRules {
     ArchRule timeAndChanceAreHandedIn() {
         String composed =
                 house.root().replace(".", "\\.") + "\\.(" + String.join("|", COMPOSITION_POINTS) + ")(\\$.*)?";
+        DescribedPredicate<HasName.AndFullName> isAmbient = fullNameMatching(AMBIENT_TIME_AND_CHANCE);
         return noClasses()
                 .that(house.in(
                         Module.PARSER,
@@ -203,8 +215,7 @@ final class HouseRules {
                 .and(DescribedPredicate.not(fullNameMatching(composed)))
                 .should()
                 .accessTargetWhere(DescribedPredicate.describe(
-                        "reach for the time, for chance or for a timer",
-                        access -> fullNameMatching(AMBIENT_TIME_AND_CHANCE).test(access.getTarget())))
+                        "reach for the time, for chance or for a timer", access -> isAmbient.test(access.getTarget())))
                 .because("they are constructor arguments below the driver, so that everything runs from a seed")
                 .as("time and chance are handed in");
     }
@@ -256,7 +267,7 @@ final class HouseRules {
             rules.add(noClasses()
                     .that(DescribedPredicate.not(house.in(module)))
                     .should()
-                    .dependOnClassesThat(resideInAnyPackage(house.packages(module) + "internal.."))
+                    .dependOnClassesThat(inPackages(house.packages(module) + "internal.."))
                     .because("what is internal is internal to its module")
                     .as("internals of " + module));
         }

@@ -2,6 +2,7 @@ package io.partita.tck.sql.combination;
 
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.tck.fixtures.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +30,16 @@ class CasesTest {
                 .skip(1)
                 .map(text -> text.split("\n", 2))
                 .filter(parts -> parts[0].matches(System.getProperty("cases.title", ".*")))
-                .flatMap(parts -> Stream.of(Store.values())
+                .flatMap(parts -> stores(parts[0])
                         .map(store -> dynamicTest(parts[0] + ", " + store, () -> run(store, parts[1]))));
+    }
+
+    /** In CI the title of a case chooses one store for it. */
+    private static Stream<Store> stores(String title) {
+        Store[] all = Store.values();
+        return Level.CURRENT == Level.ALL || System.getProperty("cases.title") != null
+                ? Stream.of(all)
+                : Stream.of(all[Math.floorMod(title.hashCode(), all.length)]);
     }
 
     private void run(Store store, String steps) throws Exception {

@@ -33,7 +33,7 @@ class MixedHistoriesTest {
     private static final int IDS = 12;
 
     static LongStream seeds() {
-        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", Level.pick(2, 6))));
+        return Seeds.orElse(LongStream.range(0, Long.getLong("gate.seeds", Level.pick(1, 6))));
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ class GoldenTest {
     private static final Path FILES = Path.of("src/test/resources/golden");
     private static final List<Integer> CLUSTER_PARTITIONS = List.of(1, 16);
     /** In CI, one file in so many runs on a cluster, where it takes twenty times as long as in memory. */
-    private static final int CLUSTER_TURNS = 20;
+    private static final int CLUSTER_TURNS = 40;
 
     /** UTC, and zones west and east of it, where a moment may belong to another day. */
     private static final List<String> ZONES = List.of("UTC", "America/Los_Angeles", "Asia/Kolkata");

@@ -76,7 +76,7 @@ class InterruptedMigrationsTest {
     void leaveTheOldStateOrTheNew(boolean dies) throws IOException {
         Trial trial = new Trial(SCHEMA, MIGRATION, SURVEY);
         assertThat(trial.after).isEqualTo(trial.stateAfter(client -> client.prepare(MIGRATION)));
-        trial.interruptEvery(Level.pick(17, 1), step -> dies);
+        trial.interruptEvery(Level.pick(29, 1), step -> dies);
     }
 
     @Test

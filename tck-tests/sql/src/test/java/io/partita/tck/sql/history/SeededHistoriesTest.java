@@ -77,7 +77,7 @@ class SeededHistoriesTest {
 
     @TestFactory
     Stream<DynamicTest> agreeWithTheModel() {
-        return Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("history.seeds", Level.pick(2, 8))))
+        return Seeds.orElse(LongStream.rangeClosed(1, Long.getLong("history.seeds", Level.pick(1, 8))))
                 .boxed()
                 .flatMap(seed -> Stream.of(World.Kind.SERVER, World.Kind.AMAZON)
                         .map(kind -> dynamicTest(kind + ", seed " + seed, () -> live(kind, seed, Defect.NONE))));

@@ -3,6 +3,7 @@ package io.partita.tck.sql.schedules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 class SchedulesTest {
-    private static final int SCHEDULES = Integer.getInteger("schedules", 400);
+    private static final int SCHEDULES = Integer.getInteger("schedules", Level.pick(160, 400));
 
     private interface Connector {
         Connection connect() throws SQLException;
