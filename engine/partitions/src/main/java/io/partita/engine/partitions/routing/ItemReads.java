@@ -93,7 +93,6 @@ final class ItemReads {
     }
 
     private static GetResponse response(GetRequest request, @Nullable Item item) {
-
         return new GetResponse(
                 item == null ? null : request.projection().apply(item), consumed(item, request.consistent()));
     }

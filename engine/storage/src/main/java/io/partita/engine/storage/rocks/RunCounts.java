@@ -4,7 +4,6 @@ import io.partita.engine.storage.key.KeyOrder;
 
 /** Counts cached runs by the first bytes of their keys, which name a table or index. A write to one without runs then needs no search. For one thread at a time. */
 final class RunCounts {
-
     private static final int SLOTS = 1_021;
 
     private final int[] counts = new int[SLOTS];

@@ -103,7 +103,7 @@ final class PageRunTest {
 
         assertThat(result.rows())
                 .extracting(row -> row.get("amount"))
-                .containsExactly(AttributeValue.of(sign * -7), AttributeValue.of(0));
+                .containsExactly(AttributeValue.of(sign * -7L), AttributeValue.of(0));
         assertThat(page.decoded).isEqualTo(127 + 1);
     }
 }
