@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.partita.engine.consensus</module.name>
+    <!-- Many other modules wait for the tests of this one. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -104,6 +104,8 @@
 
   <properties>
     <module.name>io.partita.engine.remote</module.name>
+    <!-- Many other modules wait for the tests of this one. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <build>

@@ -52,7 +52,7 @@ class SessionObjectsTest {
     }
 
     @Nested
-    @Tag("ci")
+    @Tag("extended")
     class InSession extends Served {
         @Override
         Connection connect(String database) throws SQLException {

@@ -50,7 +50,7 @@ final class PlantedDefectsTest {
     List<DynamicTest> eachDefectIsFound() {
         List<DynamicTest> all = all();
         return IntStream.range(0, all.size())
-                .filter(place -> place % Level.pick(3, 1) == 0)
+                .filter(place -> place % Level.pick(5, 1) == 0)
                 .mapToObj(all::get)
                 .toList();
     }
