@@ -170,7 +170,7 @@ final class QueuedLocks {
         if (isClosed) {
             table.forget(renewal);
         }
-        table.createOnce();
+        table.createIfMissing();
     }
 
     /** Returns whether it has held its kept locks without a gap, and starts their lease again. */

@@ -10,10 +10,12 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.CatalogWatch;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of locks, as one query engine uses it. While its transactions hold locks, it renews their leases, and from
@@ -30,11 +32,12 @@ public final class RowLocks {
     private static final Duration SWEEP = Duration.ofMinutes(1);
 
     private final ItemStore store;
+    private final CatalogWatch watch;
     private final InstantSource clock;
     private final Renewals leases;
     private final Renewals reclaims;
     private volatile boolean hasWritten;
-    private volatile boolean isCreated;
+    private volatile @Nullable Object stateAfterCreation;
     private volatile long nextSweep = Long.MIN_VALUE;
 
     /**
@@ -44,6 +47,7 @@ public final class RowLocks {
      */
     public RowLocks(ItemStore store, InstantSource clock, BiConsumer<Duration, Runnable> timer) {
         this.store = store;
+        this.watch = store.catalogWatch();
         this.clock = clock;
         this.leases = new Renewals(RENEWAL, timer, this::sweepIfDue);
         this.reclaims = new Renewals(RECLAIMING, timer, () -> {});
@@ -88,20 +92,21 @@ public final class RowLocks {
         }
     }
 
-    /** Creates the table for the first kept lock, which has no item, because programs may read the table after a locking query. */
-    void createOnce() {
-        if (!isCreated) {
-            try {
-                if (store.knownDefinition(LockItem.TABLE) == null) {
-                    SystemTable.ROW_LOCKS.create(store::createTable);
-                }
-            } catch (StoreException failure) {
-                if (failure.code() != ErrorCode.ACCESS_DENIED) {
-                    throw failure;
-                }
-            }
-            isCreated = true;
+    /** A kept lock has no item, but programs may read the table after a locking query. */
+    void createIfMissing() {
+        if (watch.stateOf(LockItem.TABLE).equals(stateAfterCreation)) {
+            return;
         }
+        try {
+            if (store.knownDefinition(LockItem.TABLE) == null) {
+                SystemTable.ROW_LOCKS.create(store::createTable);
+            }
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+        }
+        stateAfterCreation = watch.stateOf(LockItem.TABLE);
     }
 
     /** Makes writes whose failure only leaves a lease to expire. */

@@ -123,6 +123,15 @@ class RacesTest {
             assertThat(number(one, "SELECT COUNT(*) FROM bookings")).isEqualTo(24);
             assertThat(number(one, "SELECT COUNT(DISTINCT room) FROM bookings")).isEqualTo(24);
             assertThat(number(one, "SELECT COUNT(*) FROM partita_row_locks")).isZero();
+            assertThat(number(one, "SELECT id FROM jobs ORDER BY id FOR UPDATE NOWAIT"))
+                    .isZero();
+        }
+
+        @Test
+        void aLockingQueryCreatesTheTableOfLocksAgain() throws SQLException {
+            String locking = "SELECT n FROM rooms WHERE id = 1 FOR UPDATE";
+            run(one, locking, "DROP TABLE partita_row_locks", locking);
+            assertThat(number(one, "SELECT COUNT(*) FROM partita_row_locks")).isZero();
         }
 
         @Test
