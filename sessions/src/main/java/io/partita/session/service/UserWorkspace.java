@@ -53,11 +53,10 @@ public final class UserWorkspace {
     /** Prepares it for a first session again. Returns false if the user's policies have changed since it was made. */
     @SuppressWarnings("ReferenceEquality") // Policies are replaced when they change.
     boolean resume(SessionService.User next) {
-        QueryEngine opened = engine;
-        if (opened == null || next.policies() != policies) {
+        if (next.policies() != policies) {
             return false;
         }
-        opened.catalog().forgetUnwatched();
+        engine().catalog().forgetUnwatched();
         return true;
     }
 

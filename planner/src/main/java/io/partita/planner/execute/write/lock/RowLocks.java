@@ -38,6 +38,7 @@ public final class RowLocks {
     private final Renewals reclaims;
     private volatile boolean hasWritten;
     private volatile @Nullable Object stateAfterCreation;
+    private volatile long checkedVersion = -1;
     private volatile long nextSweep = Long.MIN_VALUE;
 
     /**
@@ -94,9 +95,16 @@ public final class RowLocks {
 
     /** A kept lock has no item, but programs may read the table after a locking query. */
     void createIfMissing() {
-        if (watch.stateOf(LockItem.TABLE).equals(stateAfterCreation)) {
-            return;
+        long version = watch.version();
+        if (version != checkedVersion) {
+            if (!watch.stateOf(LockItem.TABLE).equals(stateAfterCreation)) {
+                createIfAllowed();
+            }
+            checkedVersion = version;
         }
+    }
+
+    private void createIfAllowed() {
         try {
             if (store.knownDefinition(LockItem.TABLE) == null) {
                 SystemTable.ROW_LOCKS.create(store::createTable);
