@@ -14,6 +14,7 @@ final class Faults {
 
     private final WorldCluster cluster;
     private final Random random;
+    private Duration rest = Duration.ZERO;
     private boolean over;
 
     Faults(WorldCluster cluster) {
@@ -27,10 +28,19 @@ final class Faults {
         cluster.onTransactionStep(this::stopCoordinator);
         while (!over) {
             scheduler.pause(scheduler.about(LULL));
+            if (!rest.isZero() && random.nextInt(3) == 0) {
+                heal();
+                scheduler.pause(scheduler.about(rest));
+            }
             if (!over) {
                 one();
             }
         }
+    }
+
+    /** From now on, all is well for about this long after every few faults. */
+    void leaveRests(Duration length) {
+        rest = length;
     }
 
     private int site() {
@@ -109,6 +119,10 @@ final class Faults {
     /** Nothing goes wrong any more, and everybody is there again. */
     void end() {
         over = true;
+        heal();
+    }
+
+    private void heal() {
         cluster.network().heal();
         cluster.sets().forEach(SimulatedSet::heal);
         cluster.sites().forEach(Site::start);

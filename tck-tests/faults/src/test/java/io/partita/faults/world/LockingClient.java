@@ -8,6 +8,7 @@ import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
@@ -34,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -74,6 +76,9 @@ final class LockingClient {
             } catch (StoreException failure) {
                 if (failure.code() == ErrorCode.INTERNAL) {
                     throw new AssertionError("A locking transaction failed", failure);
+                } else if (failure.code() == ErrorCode.UNAVAILABLE) {
+                    // Otherwise all transactions would be spent in the grace period of the first leader.
+                    scheduler.pause(LockRequest.GRACE.dividedBy(2));
                 }
             }
             owner.close();
@@ -107,6 +112,7 @@ final class LockingClient {
         }
         history.answered(called, reads, Map.of(written, element));
         owner.committed();
+        scheduler.note("commit under locks", written);
     }
 
     /** All lists, when no transaction is open any more. */
@@ -127,8 +133,8 @@ final class LockingClient {
 
     /** A store whose every request goes to whichever process runs. Writes go one by one, so that each has its own outcome. */
     private static ItemStore anyProcess(WorldCluster cluster) {
-        InvocationHandler asking =
-                (proxy, method, arguments) -> method.getName().equals("writeEach")
+        InvocationHandler asking = (proxy, method, arguments) ->
+                Set.of("writeEach", "catalogWatch").contains(method.getName())
                         ? InvocationHandler.invokeDefault(proxy, method, arguments)
                         : new Asking<>(cluster, cluster.anySite(), process -> call(method, process.store(), arguments))
                                 .answerIn(method.getName().equals("commit") ? WorldCluster.COORDINATOR : "lock");

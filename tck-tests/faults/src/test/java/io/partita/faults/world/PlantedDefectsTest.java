@@ -12,6 +12,7 @@ import io.partita.faults.defect.EarlyAcknowledgement;
 import io.partita.faults.defect.EarlyClosing;
 import io.partita.faults.defect.EarlyConditions;
 import io.partita.faults.defect.EarlyDeparture;
+import io.partita.faults.defect.EndlessTenure;
 import io.partita.faults.defect.ForgottenInMove;
 import io.partita.faults.defect.ForgottenJournal;
 import io.partita.faults.defect.ForgottenParent;
@@ -29,10 +30,8 @@ import io.partita.faults.defect.TimelessMove;
 import io.partita.faults.defect.UnawaitedIndex;
 import io.partita.faults.defect.UncheckedLocks;
 import io.partita.faults.defect.UnclosedCut;
-import io.partita.tck.fixtures.Level;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -48,14 +47,7 @@ final class PlantedDefectsTest {
 
     @TestFactory
     List<DynamicTest> eachDefectIsFound() {
-        List<DynamicTest> all = all();
-        return IntStream.range(0, all.size())
-                .filter(place -> place % Level.pick(5, 1) == 0)
-                .mapToObj(all::get)
-                .toList();
-    }
 
-    private static List<DynamicTest> all() {
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
                 planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),
@@ -70,7 +62,7 @@ final class PlantedDefectsTest {
                 planted(new UnawaitedIndex(), 358, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 7, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 369, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new UncheckedLocks(), 11, Focus.LOCKS, NOT_SERIALIZABLE),
+                planted(new UncheckedLocks(), 2, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new ForgottenParent(), 13, Focus.STREAMS, "The stream "),
                 planted(new LateChild(), 1, Focus.STREAMS, "lists no child"),
                 planted(SpoiledLog.MISSING, 1, Focus.BACKUPS, "/log/.* is missing"),
@@ -79,7 +71,7 @@ final class PlantedDefectsTest {
                 planted(new ForgottenJournal(), 1, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new UnclosedCut(), 22, Focus.BACKUPS, WRONG_RESTORE),
                 planted(new TimelessMove(), 64, Focus.BACKUPS, WRONG_RESTORE),
-                planted(new BlindAlter(), 2, Focus.SCHEMAS, "lacks an acknowledged column"),
+                planted(new BlindAlter(), 3, Focus.SCHEMAS, "lacks an acknowledged column"),
                 planted(new ForgottenTokens(), 157, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyConditions(), 157, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfRead(), 77, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
@@ -89,7 +81,8 @@ final class PlantedDefectsTest {
                         3,
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
-                planted(new EarlyDeparture(), 15, Focus.REMOVAL, "deletes a replica whose vote still counts"));
+                planted(new EarlyDeparture(), 15, Focus.REMOVAL, "deletes a replica whose vote still counts"),
+                planted(new EndlessTenure(), 2, Focus.LOCKS, "A kept lock has several holders"));
     }
 
     /**

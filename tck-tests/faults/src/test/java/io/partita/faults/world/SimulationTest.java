@@ -17,7 +17,7 @@ final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
 
-    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 14, 500));
+    static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 80, 500));
 
     @Test
     @Tag("scaled")
@@ -52,6 +52,8 @@ final class SimulationTest {
                 .as("what a simulation is for")
                 .contains(
                         "change of members",
+                        "commit under locks",
+                        "confirmed lock",
                         "deleted replica",
                         "election",
                         "handover",

@@ -3,6 +3,7 @@ package io.partita.faults.world;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.history.ListHistory;
 import io.partita.faults.history.SchemaHistory;
@@ -117,6 +118,11 @@ public final class World {
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
         use(backups);
+        if (focus == Focus.LOCKS) {
+            // A new leader grants no lock in its grace period, so some leaders have to last longer.
+            faults.leaveRests(LockRequest.GRACE.multipliedBy(2));
+            useLocks();
+        }
         faults.end();
         if (backups != null) {
             scheduler.pause(LATEST);
@@ -173,9 +179,6 @@ public final class World {
                     "transactions " + i,
                     () -> new TransactionClient(cluster, listHistory, commitTimes).use(transactions)));
         }
-        for (int i = focus == Focus.LOCKS ? 4 : 0; i > 0; i--) {
-            done.add(start(group, "locks " + i, () -> new LockingClient(cluster, lockHistory).use(10)));
-        }
 
         for (int i = focus == Focus.SCHEMAS ? 3 : 0; i > 0; i--) {
             scheduler.start(group, "schema " + i, () -> new SchemaClient(cluster, schemaHistory).use(30));
@@ -198,6 +201,22 @@ public final class World {
                 || (focus != Focus.STREAMS && cluster.hasFewPartitions() && random.nextInt(3) == 0)) {
             scheduler.start(group, "operator", new Operator(cluster)::removeNode);
         }
+        awaitClients(group, done);
+    }
+
+    private void useLocks() {
+        Group group = new Group("locking clients");
+        List<CompletableFuture<Boolean>> done = new ArrayList<>();
+        KeptLockRivals rivals = new KeptLockRivals(cluster);
+        for (int i = 0; i < 4; i++) {
+            String name = "kept lock " + i;
+            scheduler.start(group, name, () -> rivals.compete(name, 100));
+            done.add(start(group, "locks " + i, () -> new LockingClient(cluster, lockHistory).use(10)));
+        }
+        awaitClients(group, done);
+    }
+
+    private void awaitClients(Group group, List<CompletableFuture<Boolean>> done) {
         CompletableFuture<Void> all = CompletableFuture.allOf(done.toArray(CompletableFuture<?>[]::new));
         if (!scheduler.until(all, LONGEST, "the clients")) {
             throw new AssertionError("The clients do not come to an end: " + cluster);
