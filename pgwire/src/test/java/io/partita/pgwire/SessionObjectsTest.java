@@ -40,6 +40,7 @@ class SessionObjectsTest {
     }
 
     @Nested
+    @Tag("ci")
     class AtPort extends Served {}
 
     @Nested

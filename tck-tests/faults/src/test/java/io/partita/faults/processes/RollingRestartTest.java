@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
-import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RollingRestartTest {
     private static final int CLIENTS = 6;
     private static final int WRITES = 200;
-    private static final int TRANSACTIONS = Level.pick(80, 200);
+    private static final int TRANSACTIONS = 200;
 
     @TempDir
     private Path directory;

@@ -3,6 +3,7 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.sql.store.Answer;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
@@ -12,11 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Attributes that one item of thousands has, so that no sample shows them. */
 class RareAttributesTest {
+    static Stream<Boolean> overHttp() {
+        return Stream.of(false, true).limit(Level.pick(1, 2));
+    }
+
     /** Creates the table, and returns the key of the item with the rare attributes: the last one of a scan. */
     private static String fill(Session session) throws SQLException {
         session.run("CREATE TABLE orders (id INT PRIMARY KEY, total INT)");
@@ -64,7 +71,7 @@ class RareAttributesTest {
     }
 
     @ParameterizedTest(name = "over HTTP: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("overHttp")
     void aSlipOfOneIsRefused(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp)) {
             fill(session);
@@ -75,7 +82,7 @@ class RareAttributesTest {
     }
 
     @ParameterizedTest(name = "over HTTP: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("overHttp")
     void aStarWarnsOfThemAndACopyHasThem(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp)) {
             String id = fill(session);
@@ -102,7 +109,7 @@ class RareAttributesTest {
     }
 
     @ParameterizedTest(name = "over HTTP: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("overHttp")
     void aStatementThatWasPreparedForAnEmptyTableLearnsItsNames(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp);
                 Connection connection = session.connect()) {
@@ -116,7 +123,7 @@ class RareAttributesTest {
     }
 
     @ParameterizedTest(name = "over HTTP: {0}")
-    @ValueSource(booleans = {false, true})
+    @MethodSource("overHttp")
     void aBatchWithASlipChangesNothing(boolean overHttp) throws SQLException {
         try (Session session = new Session(overHttp);
                 Connection connection = session.connect()) {
