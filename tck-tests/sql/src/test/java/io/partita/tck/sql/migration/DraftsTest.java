@@ -3,6 +3,7 @@ package io.partita.tck.sql.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.sql.estimates.Client;
@@ -210,11 +211,22 @@ class DraftsTest {
     @ValueSource(strings = {"rows written", "preparing the commit"})
     void aCancelLeavesTheOldState(String fatal) throws SQLException {
         String before = dump();
-        once(fatal, () -> migrator.statement().cancel());
-        assertThatThrownBy(
-                        () -> migrator.script(
-                                "BEGIN\nALTER TABLE docs ADD z INT\nINSERT INTO docs (pk, sk) SELECT 'k', n FROM generate_series(1, 20000) g (n)\nCOMMIT"))
-                .hasFieldOrPropertyWithValue("SQLState", "57014");
+        ThrowingCallable migration = () -> {
+            once(fatal, () -> migrator.statement().cancel());
+            migrator.script(
+                    "BEGIN\nALTER TABLE docs ADD z INT\nINSERT INTO docs (pk, sk) SELECT 'k', n FROM generate_series(1, 20000) g (n)\nCOMMIT");
+        };
+
+        Throwable failure = catchThrowable(migration);
+        // A server goes on while its report travels, so a cancel can come after the commit. That must then be whole.
+        for (int late = 0; failure == null && late < 5; late++) {
+            assertThat(other.run("SELECT COUNT(*) FROM docs WHERE pk = 'k' AND z IS NULL"))
+                    .containsExactly("20000");
+            migrator.script("DELETE FROM docs WHERE pk = 'k'\nALTER TABLE docs DROP COLUMN z");
+            failure = catchThrowable(migration);
+        }
+
+        assertThat(failure).hasFieldOrPropertyWithValue("SQLState", "57014");
         migrator.run("ROLLBACK");
         assertThat(dump()).isEqualTo(before);
     }
