@@ -52,6 +52,8 @@ public final class Sessions implements SessionService {
     Sessions(SessionLimits limits, SessionRegistry registry) {
         this.registry = registry;
         this.limits = limits;
+        // The first use derives all codecs. In a handshake, that would delay the heartbeats of the event loop.
+        Protocol unused = Protocol.newest();
     }
 
     private static Thread thread(Runnable task) {

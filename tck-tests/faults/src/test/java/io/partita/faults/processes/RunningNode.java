@@ -53,6 +53,9 @@ final class RunningNode {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         // Small and quick to start: up to five of them share a machine of two cores with whoever asks them.
         command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        // Otherwise loading the classes causes three full collections, during which a node misses heartbeats.
+        command.add("-XX:MetaspaceSize=256m");
+        command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         if (Runtime.version().feature() >= 24) {
             command.add("--enable-native-access=ALL-UNNAMED");
         }

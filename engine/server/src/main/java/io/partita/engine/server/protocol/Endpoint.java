@@ -28,6 +28,8 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,9 @@ public final class Endpoint implements HttpService {
     private final String greeting;
     private final Resources resources;
     private final Supplier<List<RouterAddress>> routers;
+
+    /** The asynchronous operations that have succeeded in a worker. Loading their classes in the event loop would delay its heartbeats. */
+    private final Set<Operation> loaded = ConcurrentHashMap.newKeySet();
 
     /**
      * An endpoint of these operations.
@@ -124,7 +129,7 @@ public final class Endpoint implements HttpService {
         }
         Operation operation = operation(call);
         return operation != null
-                        && operation.isAsynchronous()
+                        && loaded.contains(operation)
                         && call.body().length <= BRIEF_BYTES
                         && isProper(call)
                         && call.header(Fence.HEADER) == null
@@ -270,7 +275,11 @@ public final class Endpoint implements HttpService {
             if (operation == null) {
                 throw beforeReading(new ServiceException(ErrorType.UNKNOWN_OPERATION, null));
             }
-            return ask(operation, true, operation::answer);
+            Answer answer = ask(operation, true, operation::answer);
+            if (operation.isAsynchronous()) {
+                loaded.add(operation);
+            }
+            return answer;
         }
 
         /** What an operation makes of a call. */
