@@ -11,12 +11,14 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A Partita server in this process. With its properties the driver executes statements; its bare URL gets sessions. */
 public final class ServerHome implements Home {
 
     private final StoreLocation location;
+    private UnaryOperator<ItemStore> wrapper = UnaryOperator.identity();
     private @Nullable ItemStore store;
     private @Nullable PartitaServer server;
 
@@ -37,6 +39,12 @@ public final class ServerHome implements Home {
         return this;
     }
 
+    /** Puts another store between the server and its engine. */
+    public ServerHome through(UnaryOperator<ItemStore> between) {
+        wrapper = between;
+        return this;
+    }
+
     @Override
     public Map<String, String> properties() {
         return properties;
@@ -45,7 +53,7 @@ public final class ServerHome implements Home {
     @Override
     public String open() {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        ItemStore opened = new EmbeddedItemStoreProvider().open(location);
+        ItemStore opened = wrapper.apply(new EmbeddedItemStoreProvider().open(location));
         store = opened;
         try {
             PartitaServer started = PartitaServer.open(opened, ServerOptions.of(anyPort, Authentication.NONE));

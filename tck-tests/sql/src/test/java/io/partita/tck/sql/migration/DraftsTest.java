@@ -3,7 +3,6 @@ package io.partita.tck.sql.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.sql.estimates.Client;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Definitions and large writes within transactions of edition 2, beside another client. */
 @Timeout(120)
@@ -206,27 +204,26 @@ class DraftsTest {
                 .isEqualTo(3_000);
     }
 
-    @ParameterizedTest
+    /** The statement cannot end by itself, so it does not matter how long the cancel travels. */
+    @Test
     @Tag("ci")
-    @ValueSource(strings = {"rows written", "preparing the commit"})
-    void aCancelLeavesTheOldState(String fatal) throws SQLException {
+    void aCancelledWriteLeavesTheOldState() throws SQLException {
+        cancelAt("rows written", Integer.MAX_VALUE);
+    }
+
+    @Test
+    @Tag("ci")
+    void aCancelledCommitLeavesTheOldState() throws SQLException {
+        cancelAt("preparing the commit", 20_000);
+    }
+
+    private void cancelAt(String stage, int rows) throws SQLException {
         String before = dump();
-        ThrowingCallable migration = () -> {
-            once(fatal, () -> migrator.statement().cancel());
-            migrator.script(
-                    "BEGIN\nALTER TABLE docs ADD z INT\nINSERT INTO docs (pk, sk) SELECT 'k', n FROM generate_series(1, 20000) g (n)\nCOMMIT");
-        };
-
-        Throwable failure = catchThrowable(migration);
-        // A server goes on while its report travels, so a cancel can come after the commit. That must then be whole.
-        for (int late = 0; failure == null && late < 5; late++) {
-            assertThat(other.run("SELECT COUNT(*) FROM docs WHERE pk = 'k' AND z IS NULL"))
-                    .containsExactly("20000");
-            migrator.script("DELETE FROM docs WHERE pk = 'k'\nALTER TABLE docs DROP COLUMN z");
-            failure = catchThrowable(migration);
-        }
-
-        assertThat(failure).hasFieldOrPropertyWithValue("SQLState", "57014");
+        once(stage, () -> migrator.statement().cancel());
+        assertThatThrownBy(() -> migrator.script(
+                        "BEGIN\nALTER TABLE docs ADD z INT\nINSERT INTO docs (pk, sk) SELECT 'k', n FROM generate_series(1, "
+                                + rows + ") g (n)\nCOMMIT"))
+                .hasFieldOrPropertyWithValue("SQLState", "57014");
         migrator.run("ROLLBACK");
         assertThat(dump()).isEqualTo(before);
     }
