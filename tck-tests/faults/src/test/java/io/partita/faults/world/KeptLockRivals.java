@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -22,14 +23,14 @@ final class KeptLockRivals {
             LockMode.FOR_UPDATE,
             LockingClient.TABLE.name() + "/kept");
 
-    private final WorldCluster cluster;
+    private final ItemStore store;
     private final Scheduler scheduler;
 
     /** The time until which each holder may rely on the lock. */
     private final Map<String, Long> safeUntil = new HashMap<>();
 
     KeptLockRivals(WorldCluster cluster) {
-        this.cluster = cluster;
+        this.store = LockingClient.anyProcess(cluster);
         this.scheduler = cluster.network().scheduler();
     }
 
@@ -65,13 +66,7 @@ final class KeptLockRivals {
     private boolean succeeds(Step step, String owner) {
         LockRequest request = new LockRequest(step, owner, step == Step.END ? List.of() : List.of(LOCK), List.of());
         try {
-            return new Asking<>(
-                                    cluster,
-                                    cluster.anySite(),
-                                    process -> process.store().lock(request))
-                            .answer()
-                            .obstacle()
-                    == Obstacle.NONE;
+            return store.lock(request).obstacle() == Obstacle.NONE;
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.INTERNAL) {
                 throw new AssertionError("A request for a lock failed", failure);

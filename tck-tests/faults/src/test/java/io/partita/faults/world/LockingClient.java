@@ -132,7 +132,7 @@ final class LockingClient {
     }
 
     /** A store whose every request goes to whichever process runs. Writes go one by one, so that each has its own outcome. */
-    private static ItemStore anyProcess(WorldCluster cluster) {
+    static ItemStore anyProcess(WorldCluster cluster) {
         InvocationHandler asking = (proxy, method, arguments) ->
                 Set.of("writeEach", "catalogWatch").contains(method.getName())
                         ? InvocationHandler.invokeDefault(proxy, method, arguments)

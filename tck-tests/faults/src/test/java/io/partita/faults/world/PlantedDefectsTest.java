@@ -47,7 +47,6 @@ final class PlantedDefectsTest {
 
     @TestFactory
     List<DynamicTest> eachDefectIsFound() {
-
         return List.of(
                 planted(new EarlyAcknowledgement(), 3, Focus.NONE, WRONG_HISTORY),
                 planted(new StaleStrongRead(), 91, Focus.TRANSACTIONS, WRONG_HISTORY),
@@ -62,7 +61,7 @@ final class PlantedDefectsTest {
                 planted(new UnawaitedIndex(), 358, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new HalfLargeCommit(), 7, Focus.TRANSACTIONS, "Half of a transaction|acknowledged is lost"),
                 planted(new LostGuards(), 369, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
-                planted(new UncheckedLocks(), 2, Focus.LOCKS, NOT_SERIALIZABLE),
+                planted(new UncheckedLocks(), 6, Focus.LOCKS, NOT_SERIALIZABLE),
                 planted(new ForgottenParent(), 13, Focus.STREAMS, "The stream "),
                 planted(new LateChild(), 1, Focus.STREAMS, "lists no child"),
                 planted(SpoiledLog.MISSING, 1, Focus.BACKUPS, "/log/.* is missing"),
@@ -82,7 +81,7 @@ final class PlantedDefectsTest {
                         Focus.REMOVAL,
                         "does not come to rest.*ReplaceMember|" + WRONG_HISTORY),
                 planted(new EarlyDeparture(), 15, Focus.REMOVAL, "deletes a replica whose vote still counts"),
-                planted(new EndlessTenure(), 2, Focus.LOCKS, "A kept lock has several holders"));
+                planted(new EndlessTenure(), 4, Focus.LOCKS, "A kept lock has several holders"));
     }
 
     /**

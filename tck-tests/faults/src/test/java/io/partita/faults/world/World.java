@@ -213,6 +213,13 @@ public final class World {
             scheduler.start(group, name, () -> rivals.compete(name, 100));
             done.add(start(group, "locks " + i, () -> new LockingClient(cluster, lockHistory).use(10)));
         }
+        scheduler.start(group, "map maker of the locked rows", () -> {
+            MapMaker maker = new MapMaker(cluster, LockingClient.TABLE.name());
+            for (int i = 0; i < 10; i++) {
+                scheduler.pause(scheduler.about(LockRequest.GRACE.dividedBy(2)));
+                maker.use(2);
+            }
+        });
         awaitClients(group, done);
     }
 
