@@ -33,6 +33,9 @@ final class JobRun implements JobWork.Run {
     private volatile Job.@Nullable End end;
     private volatile boolean isOver;
 
+    /** Whether its record is stored. An earlier heartbeat would find no record, and conclude that the job was taken over. */
+    private volatile boolean isTaken;
+
     JobRun(BackupContext context, JobRecords records, JobWork work, Job job) {
         this.context = context;
         this.records = records;
@@ -49,7 +52,8 @@ final class JobRun implements JobWork.Run {
             // A repeated request must not replace the job that has made the table, which a caller may be following.
             target.checkFree();
         }
-        return records.put(job, from, owner, 0);
+        isTaken = records.put(job, from, owner, 0);
+        return isTaken;
     }
 
     /** Does what the caller has to find. If the request is at fault, the job is forgotten. */
@@ -104,7 +108,7 @@ final class JobRun implements JobWork.Run {
 
     /** Stores the counts, which shows that the owner lives, and returns whether this is still the owner. */
     boolean beat() {
-        if (!isOver && !records.put(job(), owner, owner, beats.incrementAndGet())) {
+        if (isTaken && !isOver && !records.put(job(), owner, owner, beats.incrementAndGet())) {
             isOver = true;
         }
         return !isOver;
