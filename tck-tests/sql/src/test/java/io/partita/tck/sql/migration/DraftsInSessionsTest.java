@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
@@ -48,7 +48,7 @@ class DraftsInSessionsTest extends DraftsTest {
     }
 
     /** A server goes on while its report of the first batch travels. So the second batch waits for the cancel. */
-    private final class HeldJournal extends ForwardingStore {
+    private final class HeldJournal extends ReadThroughStore {
         /** A write runs without the limit of its statement, so that is taken from the read before it. */
         private final Map<Thread, CallLimit> statements = new ConcurrentHashMap<>();
 
