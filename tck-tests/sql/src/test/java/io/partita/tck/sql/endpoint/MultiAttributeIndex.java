@@ -4,7 +4,6 @@ import io.partita.engine.remote.doctored.Answer;
 import io.partita.engine.remote.doctored.DoctoredEndpoint;
 import io.partita.engine.remote.doctored.DoctoredEndpoint.Request;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -76,14 +75,22 @@ record MultiAttributeIndex(DoctoredEndpoint endpoint, List<String> partitions, L
                         .body())
                 .get("Items")
                 .asArray());
-        items.sort(Comparator.comparing(entry -> sorts.stream()
-                .map(name -> entry.asObject().get(name).asObject().get("S").asString())
-                .collect(Collectors.joining("\0"))));
-        if (request.containsKey("ScanIndexForward")
-                && !request.get("ScanIndexForward").asBoolean()) {
-            Collections.reverse(items);
-        }
-        int from = items.indexOf(request.get("ExclusiveStartKey")) + 1;
+        Comparator<JsonNode> ascending = Comparator.comparing((JsonNode entry) -> sorts.stream()
+                        .map(name ->
+                                entry.asObject().get(name).asObject().get("S").asString())
+                        .collect(Collectors.joining("\0")))
+                .thenComparing(entry -> entry.asObject().get("id").toString());
+        Comparator<JsonNode> order = request.containsKey("ScanIndexForward")
+                        && !request.get("ScanIndexForward").asBoolean()
+                ? ascending.reversed()
+                : ascending;
+        items.sort(order);
+        JsonNode start = request.get("ExclusiveStartKey");
+        int from = start == null
+                ? 0
+                : (int) items.stream()
+                        .filter(entry -> order.compare(entry, start) <= 0)
+                        .count();
         int to = Math.min(
                 items.size(),
                 from
