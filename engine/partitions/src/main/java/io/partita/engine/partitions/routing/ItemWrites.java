@@ -5,7 +5,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
-import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
@@ -13,7 +12,6 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Result;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -60,37 +58,7 @@ final class ItemWrites {
     BatchWriteResponse batchWrite(
             BatchWriteRequest request, Function<List<WriteRequest>, List<WriteOutcome>> writeEach) {
         check(request);
-        List<WriteOutcome> outcomes = writeEach.apply(request.writes());
-        List<WriteRequest> unprocessed = new ArrayList<>();
-        Consumed consumed = Consumed.NOTHING;
-        StoreException failure = null;
-        StoreException ofAll = null;
-        for (int i = 0; i < outcomes.size(); i++) {
-            try {
-                consumed = consumed.plus(outcomes.get(i).response().consumed());
-            } catch (StoreException e) {
-                if (isPostponed(e)) {
-                    unprocessed.add(request.writes().get(i));
-                    ofAll = e.code() == ErrorCode.UNAVAILABLE || e.throttling() != null ? e : ofAll;
-                } else if (failure == null || e.code().outcome() == ErrorCode.Outcome.UNKNOWN) {
-                    failure = e;
-                }
-            }
-        }
-        if (failure != null) {
-            throw failure;
-        } else if (ofAll != null && unprocessed.size() == outcomes.size()) {
-            throw ofAll;
-        }
-        return new BatchWriteResponse(unprocessed, consumed);
-    }
-
-    /**
-     * Whether a write is left to the caller: it came too fast, or nobody was there to do it, which is said of the whole batch only if
-     * nothing of it was done.
-     */
-    private static boolean isPostponed(StoreException failure) {
-        return failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.UNAVAILABLE;
+        return BatchWriteResponse.of(request, writeEach.apply(request.writes()));
     }
 
     private void check(BatchWriteRequest request) {

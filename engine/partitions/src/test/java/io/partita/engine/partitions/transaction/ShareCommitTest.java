@@ -12,6 +12,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
@@ -21,6 +22,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.KeyRanges;
@@ -274,6 +276,25 @@ final class ShareCommitTest {
         router.write(phantom);
         assertThat(codeOf(() -> router.commit(request))).isEqualTo(ErrorCode.TRANSACTION_CONFLICT);
         assertThat(read(keys.get(0), null)).isNull();
+    }
+
+    @Test
+    void aBatchReturnsAGuardedWriteAsUnprocessedIfItHasDoneAnother() {
+        QueryRequest read =
+                new QueryRequest("table", null, KeyCondition.of(Samples.value(keys.get(1))), true, ReadOptions.DEFAULT);
+        request = new TransactWriteRequest(
+                List.of(ThreeSets.increment(keys.get(0))), null, new RangeReads(open(), List.of(read), List.of()));
+        WriteRequest guarded = new WriteRequest.Delete("table", Samples.key(keys.get(1), 0), WriteOptions.DEFAULT);
+        WriteRequest free = new WriteRequest.Delete("table", Samples.key("free", 0), WriteOptions.DEFAULT);
+        router.write(ThreeSets.increment("free"));
+        dieBefore(2);
+
+        assertThat(codeOf(() -> router.batchWrite(new BatchWriteRequest(List.of(guarded)))))
+                .isEqualTo(ErrorCode.TRANSACTION_CONFLICT);
+        assertThat(router.batchWrite(new BatchWriteRequest(List.of(guarded, free)))
+                        .unprocessed())
+                .containsExactly(guarded);
+        assertThat(read("free", null)).isNull();
     }
 
     @Test

@@ -166,11 +166,7 @@ public final class GatedStore extends ReadThroughStore {
         markTimes(request.writes());
         return direct(request.writes()) != null
                 ? store.batchWrite(request)
-                : new BatchWriteResponse(
-                        List.of(),
-                        gate.writeEach(request.writes()).stream()
-                                .map(outcome -> outcome.response().consumed())
-                                .reduce(Consumed.NOTHING, Consumed::plus));
+                : BatchWriteResponse.of(request, gate.writeEach(request.writes()));
     }
 
     @Override
