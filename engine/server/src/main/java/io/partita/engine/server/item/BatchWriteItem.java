@@ -89,9 +89,7 @@ final class BatchWriteItem implements Operation {
             writes.addAll(writes(each));
         }
         List<WriteOutcome> all = store.writeEach(writes);
-        if (all.stream()
-                .allMatch(outcome -> outcome instanceof WriteOutcome.Failed failed
-                        && failed.failure().throttling() != null)) {
+        if (all.stream().allMatch(BatchWriteItem::isHeldBack)) {
             throw ((WriteOutcome.Failed) all.get(0)).failure();
         }
         Iterator<WriteOutcome> outcomes = all.iterator();
@@ -173,9 +171,17 @@ final class BatchWriteItem implements Operation {
         return writes;
     }
 
-    /** Null for a write that was only too fast, and is left to the caller. */
+    /** Whether a write lacks capacity or meets a transaction. A batch fails if all its writes do. */
+    private static boolean isHeldBack(WriteOutcome outcome) {
+        return outcome instanceof WriteOutcome.Failed failed
+                && (failed.failure().throttling() != null || failed.failure().code() == ErrorCode.TRANSACTION_CONFLICT);
+    }
+
+    /** Null for a write that was only too fast or met a transaction, and is left to the caller. */
     private static @Nullable WriteResponse responseOrUnprocessed(WriteOutcome outcome) {
-        if (outcome instanceof WriteOutcome.Failed failed && failed.failure().code() == ErrorCode.THROTTLED) {
+        if (outcome instanceof WriteOutcome.Failed failed
+                && (failed.failure().code() == ErrorCode.THROTTLED
+                        || failed.failure().code() == ErrorCode.TRANSACTION_CONFLICT)) {
             return null;
         }
         return outcome.response();

@@ -129,12 +129,21 @@ final class Clients implements AutoCloseable {
         return "{'TableName':'" + table + "','Item':" + item(attributes) + "}";
     }
 
+    /** The part of a batch that puts an item into a table. */
+    static String putsOf(String table, String attributes) {
+        return "'" + table + "':[{'PutRequest':{'Item':" + item(attributes) + "}}]";
+    }
+
     static String deleteOf(String table, int id) {
         return "{'TableName':'" + table + "','Key':" + item("id=" + id) + "}";
     }
 
     String put(String table, String attributes) {
         return send("PutItem", putOf(table, attributes));
+    }
+
+    String batch(String... parts) {
+        return send("BatchWriteItem", "{'RequestItems':{" + String.join(",", parts) + "}}");
     }
 
     String delete(String table, int id) {
