@@ -22,7 +22,7 @@ import org.postgresql.PGConnection;
 record LoadAndReports(Report report, Path directory) {
     private static final int SALES = 1_500_000;
     private static final int CUSTOMERS = 5_000;
-    private static final int RUNS = 3;
+    private static final int RUNS = QueryComparison.RUNS_FOR_PERCENTILE;
 
     void run() throws Exception {
         int port = FreePorts.one();

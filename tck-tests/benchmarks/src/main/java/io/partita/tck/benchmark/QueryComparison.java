@@ -9,6 +9,9 @@ import java.util.List;
 
 /** Queries that take milliseconds, executed in turns by two databases that have the same rows. */
 final class QueryComparison {
+    /** With so many runs, the 99th percentile is reported too. */
+    static final int RUNS_FOR_PERCENTILE = 100;
+
     private static final double MILLISECOND = 1e6;
 
     /** A database is warm when a round is no faster than this share of the best before it. */
@@ -67,6 +70,13 @@ final class QueryComparison {
         double median = Series.median(our);
         double other = Series.median(their);
         report.line("  %-34s %,12d %12.2f %12.2f %8.2f", name, rows, median, other, other / median);
+        if (runs >= RUNS_FOR_PERCENTILE) {
+            report.line("    %-45s %12.2f %12.2f", "99th percentile", percentile99(our), percentile99(their));
+        }
+    }
+
+    private static double percentile99(List<Double> times) {
+        return times.stream().sorted().toList().get((times.size() * 99 - 1) / 100);
     }
 
     /** Repeats a query until two rounds in a row have not become faster. */
