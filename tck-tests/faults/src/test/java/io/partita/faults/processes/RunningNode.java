@@ -55,6 +55,7 @@ final class RunningNode {
         command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         // Otherwise loading the classes causes three full collections, during which a node misses heartbeats.
         command.add("-XX:MetaspaceSize=256m");
+        // Classes load sooner without verification. The tests of the command line still verify them.
         command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         if (Runtime.version().feature() >= 24) {
             command.add("--enable-native-access=ALL-UNNAMED");

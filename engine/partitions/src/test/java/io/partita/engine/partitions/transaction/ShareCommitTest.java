@@ -262,12 +262,16 @@ final class ShareCommitTest {
         assertThat(router.scan(scan).count()).isEqualTo(expected);
     }
 
+    private TransactWriteRequest commitThatHasRead(String key) {
+        QueryRequest read =
+                new QueryRequest("table", null, KeyCondition.of(Samples.value(key)), true, ReadOptions.DEFAULT);
+        return new TransactWriteRequest(
+                List.of(ThreeSets.increment(keys.get(0))), null, new RangeReads(open(), List.of(read), List.of()));
+    }
+
     @Test
     void writersOfAGuardedRangeWaitUntilTheCommitHasEnded() {
-        QueryRequest read =
-                new QueryRequest("table", null, KeyCondition.of(Samples.value(keys.get(1))), true, ReadOptions.DEFAULT);
-        request = new TransactWriteRequest(
-                List.of(ThreeSets.increment(keys.get(0))), null, new RangeReads(open(), List.of(read), List.of()));
+        request = commitThatHasRead(keys.get(1));
         WriteRequest phantom = ThreeSets.increment(keys.get(1), 7);
         dieBefore(2);
         assertThat(codeOf(() -> router.write(phantom))).isEqualTo(ErrorCode.TRANSACTION_CONFLICT);
@@ -280,10 +284,7 @@ final class ShareCommitTest {
 
     @Test
     void aBatchReturnsAGuardedWriteAsUnprocessedIfItHasDoneAnother() {
-        QueryRequest read =
-                new QueryRequest("table", null, KeyCondition.of(Samples.value(keys.get(1))), true, ReadOptions.DEFAULT);
-        request = new TransactWriteRequest(
-                List.of(ThreeSets.increment(keys.get(0))), null, new RangeReads(open(), List.of(read), List.of()));
+        request = commitThatHasRead(keys.get(1));
         WriteRequest guarded = new WriteRequest.Delete("table", Samples.key(keys.get(1), 0), WriteOptions.DEFAULT);
         WriteRequest free = new WriteRequest.Delete("table", Samples.key("free", 0), WriteOptions.DEFAULT);
         router.write(ThreeSets.increment("free"));
