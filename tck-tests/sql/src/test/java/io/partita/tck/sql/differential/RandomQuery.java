@@ -187,7 +187,7 @@ final class RandomQuery {
         if (form == 6) {
             atoms.clear();
             for (int i = 0; i < 3; i++) {
-                atoms.add(windows.over(rows, from.unique()));
+                atoms.add(windows.over(rows, from.unique(), rows.own()));
             }
             if (from.mayHaveEqualRows()) {
                 // Each window may order equal rows in its own way, so two windows can have several right answers.
@@ -216,7 +216,7 @@ final class RandomQuery {
         String having = choices.percent(30) ? " HAVING " + predicates.text(groups, 1) : "";
         if (!keys.isEmpty() && choices.percent(15)) {
             marks.addAll(keys);
-            group.add(windows.over(groups, marks));
+            group.add(windows.over(groups, marks, keys));
         }
         return "SELECT " + hints(from) + outputs(kinds, groups) + " FROM " + from.text() + where + by + having;
     }

@@ -19,17 +19,22 @@ final class RandomWindow {
      * A function over a window.
      *
      * @param unique what tells the rows apart, so that the order within a window can be made total
+     * @param filtered what a FILTER may use. PostgreSQL refuses the aggregates of groups there
      */
-    Atom over(Scope scope, List<Atom> unique) {
+    Atom over(Scope scope, List<Atom> unique, List<Atom> filtered) {
         Scope rows = scope.plain();
         String partition = choices.percent(60) ? "PARTITION BY " + column(rows) + " " : "";
         String value = expressions.of(Kind.NUMBER, rows, 1);
         String text = expressions.of(Kind.STRING, rows, 1);
         return switch (choices.below(expressions.isWhole() ? 11 : 10)) {
-            case 0 -> number("SUM(" + value + ")" + aggregates.filter(rows, 20) + " OVER (" + partition.strip() + ")");
+            case 0 ->
+                number("SUM(" + value + ")" + aggregates.filter(rows.over(filtered), 20) + " OVER (" + partition.strip()
+                        + ")");
             case 1 -> number("ROW_NUMBER() OVER (" + partition + total(rows, unique) + ")");
             case 2 -> number(choices.either("RANK()", "DENSE_RANK()") + " OVER (" + partition + some(rows) + ")");
-            case 3 -> number("COUNT(*)" + aggregates.filter(rows, 20) + " OVER (" + partition + some(rows) + ")");
+            case 3 ->
+                number("COUNT(*)" + aggregates.filter(rows.over(filtered), 20) + " OVER (" + partition + some(rows)
+                        + ")");
             case 4 -> number(aggregate(value) + " OVER (" + partition + total(rows, unique) + frame() + ")");
             case 5 -> number("NTILE(3) OVER (" + partition + total(rows, unique) + ")");
             case 6 ->
