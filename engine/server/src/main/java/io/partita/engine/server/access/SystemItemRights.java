@@ -72,12 +72,13 @@ final class SystemItemRights {
             return Right.BY_POLICY;
         }
         boolean isLock = table.endsWith(LOCKS);
-        if (isLock && store.catalogWatch().isInProcess() && store.knownDefinition(table) == null) {
+        List<String> keys = Objects.requireNonNullElse(access.values(ConditionKey.LEADING_KEYS), List.of());
+        if (isLock && keys.isEmpty() && store.catalogWatch().isInProcess() && store.knownDefinition(table) == null) {
             // Without the table, the key of an item is unknown. The driver creates it after this answer.
             throw new ServiceException(ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found");
         }
         String prefix = table.substring(0, table.length() - (isLock ? LOCKS : SEQUENCES).length());
-        return Objects.requireNonNullElse(access.values(ConditionKey.LEADING_KEYS), List.<String>of()).stream()
+        return keys.stream()
                 .map(key -> isLock ? ofLock(prefix, key, own) : ofSequence(prefix, key, own))
                 .min(Comparator.naturalOrder())
                 .orElse(Right.BY_POLICY);

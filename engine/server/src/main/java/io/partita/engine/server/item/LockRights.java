@@ -6,6 +6,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.server.call.Permission;
@@ -19,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A user may lock what a commit of hers may write. For the parent of a new row, the right to check it suffices. */
 public record LockRights(ItemStore store, Resources resources, Permission permission) {
@@ -52,7 +54,10 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
 
     /** Throws ACCESS_DENIED, in the words of the policies if they refuse the write outright. */
     void refuse(Lock lock) {
-        permission.check(use(Action.UPDATE_ITEM, lock));
+        // Without a key, a write of the table of locks may be refused because that table is missing.
+        if (lock.key() != null || !lock.table().endsWith(SystemTable.ROW_LOCKS.tableName())) {
+            permission.check(use(Action.UPDATE_ITEM, lock));
+        }
         throw new ServiceException(
                 ErrorType.ACCESS_DENIED,
                 "This lock of a table needs the right to write all its items, in resource: "
@@ -63,12 +68,20 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
         PrimaryKey key = lock.key();
         return new TableUse(action, resources.table(lock.table()), null, (unknown, facts) -> {
             facts.inCommit();
-            TableDefinition table = key == null ? null : GatedTables.find(store, lock.table());
+            TableDefinition table = key == null ? null : definition(lock.table());
             if (table != null) {
                 KeyValidation.check(table.key(), key);
                 facts.leadingKeys(table, List.of(table.key().itemOf(key).attributes()));
             }
         });
+    }
+
+    /** An advisory lock takes its place in a queue before its item creates the table of locks. */
+    private @Nullable TableDefinition definition(String table) {
+        TableDefinition stored = GatedTables.find(store, table);
+        return stored == null && table.endsWith(SystemTable.ROW_LOCKS.tableName())
+                ? SystemTable.ROW_LOCKS.definition()
+                : stored;
     }
 
     private boolean allows(Access use, Lock lock) {

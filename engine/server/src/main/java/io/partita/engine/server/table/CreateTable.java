@@ -25,6 +25,7 @@ import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
+import io.partita.engine.server.policy.Grant;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
@@ -100,17 +101,22 @@ final class CreateTable implements Operation {
         return writer.answer("TableDescription", states.create(definition));
     }
 
-    /** A user who may write a table may create the table of locks for its prefix, exactly as the driver defines it. */
+    /** A user who may write the table of locks, or another table of its prefix, may create it, exactly as the driver defines it. */
     private boolean servesRowLocks(TableDefinition table, Permission permission) {
         String locks = SystemTable.ROW_LOCKS.tableName();
         return table.name().endsWith(locks)
                 && table.equals(SystemTable.ROW_LOCKS.definition().withName(table.name()))
                 && !permission.denies(Access.of(Action.CREATE_TABLE, resources.table(table.name())))
-                && catalog.tables().stream()
-                        .anyMatch(other -> other.name()
-                                        .regionMatches(
-                                                0, table.name(), 0, table.name().length() - locks.length())
-                                && permission.allows(Access.of(Action.UPDATE_ITEM, resources.table(other.name()))));
+                && (permission.grant(Access.of(Action.UPDATE_ITEM, resources.table(table.name()))) == Grant.ALL_ITEMS
+                        || catalog.tables().stream()
+                                .anyMatch(other -> other.name()
+                                                .regionMatches(
+                                                        0,
+                                                        table.name(),
+                                                        0,
+                                                        table.name().length() - locks.length())
+                                        && permission.allows(
+                                                Access.of(Action.UPDATE_ITEM, resources.table(other.name())))));
     }
 
     /** Refuses what a table cannot have here, rather than to leave it out in silence. */
