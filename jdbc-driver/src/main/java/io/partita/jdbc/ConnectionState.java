@@ -1,6 +1,7 @@
 package io.partita.jdbc;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.error.Printable;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
@@ -64,10 +65,23 @@ abstract class ConnectionState implements Connection, SelfWrapper {
         return ResultSet.HOLD_CURSORS_OVER_COMMIT;
     }
 
-    /** Does nothing, as JDBC has it: a connection cannot change its catalog. */
+    /** A connection cannot change its database. Pools pass on names that mean nothing here, so only the name of another database is an error. */
     @Override
     public final void setCatalog(@Nullable String catalog) throws SQLException {
         requireOpen();
+        String own = databases().current();
+        if (catalog == null || catalog.isEmpty() || Databases.prefixOf(catalog).equals(Databases.prefixOf(own))) {
+            return;
+        }
+        try {
+            if (limited(() -> databases().exists(catalog))) {
+                throw SqlErrors.unsupported("setCatalog: connect with the property database=" + catalog
+                        + " instead; leaving the database " + own);
+            }
+        } catch (RuntimeException failure) {
+            throw afterFailure(SqlErrors.of(failure));
+        }
+        warn("setCatalog found no database \"" + catalog + "\", so the connection stays in " + own);
     }
 
     @Override
@@ -245,6 +259,8 @@ abstract class ConnectionState implements Connection, SelfWrapper {
     }
 
     abstract ReportedProduct product();
+
+    abstract Databases databases();
 
     /** The name by which the registry of sessions shows the program, or null. */
     final @Nullable String applicationName() {

@@ -2,6 +2,7 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.scope.Databases;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.ReportedProduct;
@@ -133,7 +134,12 @@ final class SessionConnection extends TransactedConnection {
 
     @Override
     ReportedProduct product() {
-        return ReportedProduct.of(dialect()).in(engine.catalog().databases().current());
+        return ReportedProduct.of(dialect()).in(databases().current());
+    }
+
+    @Override
+    Databases databases() {
+        return engine.catalog().databases();
     }
 
     /** The catalog with the temporary tables and views. */

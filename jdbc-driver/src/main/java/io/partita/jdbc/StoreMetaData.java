@@ -83,7 +83,12 @@ final class StoreMetaData extends EmptyListings {
 
     @Override
     public ResultSet getCatalogs() throws SQLException {
-        return list(null, null, ListingColumns.CATALOGS, tables -> product().catalogs());
+        requireOpen();
+        try {
+            return resultSet(connection.limited(() -> product().catalogs(connection.databases())));
+        } catch (RuntimeException failure) {
+            throw connection.afterFailure(SqlErrors.of(failure));
+        }
     }
 
     @Override

@@ -46,7 +46,8 @@ class PrivateSessionsTest {
     private static final String WRITER = """
             {"Version": "2012-10-17", "Statement": [
               {"Effect": "Allow", "Action": "dynamodb:*", "Resource": ["arn:aws:dynamodb:*:*:table/stock", "arn:aws:dynamodb:*:*:table/pg_temp_*",
-                "arn:aws:dynamodb:*:*:table/partita_db.own.*"]}]}""";
+                "arn:aws:dynamodb:*:*:table/partita_db.own.*"]},
+              {"Effect": "Deny", "Action": "dynamodb:DeleteTable", "Resource": "arn:aws:dynamodb:*:*:table/partita_db.own.vault"}]}""";
 
     private ServedPorts ports;
     private Connection admin;
@@ -159,6 +160,16 @@ class PrivateSessionsTest {
                     .isEqualTo("!55006 #0");
         }
         assertThat(ports.store().listTables()).containsExactly("stock");
+    }
+
+    @Test
+    void aUserDropsAllOfADatabaseOrNothing() throws SQLException {
+        run(ann, "CREATE DATABASE own");
+        try (Connection own = DriverManager.getConnection(urlOfAnn + "&database=own")) {
+            run(own, "CREATE TABLE notes (id INT PRIMARY KEY)", "CREATE TABLE vault (id INT PRIMARY KEY)");
+            assertThat(run(ann, "DROP DATABASE own (FORCE)")).isEqualTo("!42501");
+            assertThat(run(own, "INSERT INTO notes VALUES (1)")).isEqualTo("#1");
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.partita.planner.bind.definition.RulesBinder;
 import io.partita.planner.compile.StatementCompiler;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.access.Contention;
+import io.partita.planner.execute.access.DatabaseStore;
 import io.partita.planner.execute.access.KindredSchemaStore;
 import io.partita.planner.execute.access.PatientStore;
 import io.partita.planner.execute.access.Workers;
@@ -76,7 +77,7 @@ public final class QueryEngine implements AutoCloseable {
      */
     public QueryEngine(ItemStore store, @Nullable ItemStore cached, String prefix) {
         this(
-                PrefixedStore.of(store, prefix),
+                DatabaseStore.of(store, prefix),
                 cached == null ? null : PrefixedStore.of(cached, prefix),
                 Databases.of(store, prefix),
                 InstantSource.system(),

@@ -46,8 +46,14 @@ public record ReportedProduct(
                 && SearchPattern.matchesSchema(schemaPattern);
     }
 
-    public Listing catalogs() {
-        return listing(ListingColumns.CATALOGS, catalog);
+    public Listing catalogs(Databases databases) {
+        return catalog == null
+                ? Listing.empty(ListingColumns.CATALOGS)
+                : Listing.of(
+                        ListingColumns.CATALOGS,
+                        databases.names().stream()
+                                .map(database -> new Object[] {database})
+                                .toList());
     }
 
     public Listing schemas() {

@@ -78,6 +78,11 @@ public final class ConnectionSettings {
                         : property.defaultValue());
     }
 
+    /** Whether a property was given a value, which may be its default. */
+    public boolean isSet(ConnectionProperty property) {
+        return values.containsKey(property.current());
+    }
+
     /** The value of a property whose values are numbers. */
     public long number(ConnectionProperty property) {
         return Long.parseLong(text(property));

@@ -65,16 +65,19 @@ public final class QueryLoop implements AutoCloseable {
     /** Applies the client's first settings, and tells it that the session is ready. */
     public void start(int process, String database, Map<String, String> settings) throws SQLException {
         session.settings().start(process, settings);
-        if (!Databases.prefixOf(database)
-                .equals(Databases.prefixOf(Databases.nameIn(session.connection().prefix())))) {
+        String own = Databases.nameIn(session.connection().prefix());
+        if (!Databases.prefixOf(database).equals(Databases.prefixOf(own))) {
             if (session.settings().options().has(Meaning.NAMED_DATABASES)) {
                 throw QueryException.unknownDatabase(database);
             }
             session.activity()
                     .warn(
                             Execution.Warning.OLDER_EDITION,
-                            "there is no database \"" + database
-                                    + "\", so this session has the tables of the default one; CREATE DATABASE adds it, and edition 2 refuses such a name");
+                            !own.equals(Databases.DEFAULT)
+                                    ? "this port serves only the database \"" + own
+                                            + "\", so this session has its tables; edition 2 refuses any other name"
+                                    : "there is no database \"" + database
+                                            + "\", so this session has the tables of the default one; CREATE DATABASE adds it, and edition 2 refuses such a name");
         }
         ready();
     }

@@ -6,12 +6,15 @@ import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.api.session.SessionService;
 import io.partita.jdbc.DirectConnection;
+import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.ViewsFile;
 import io.partita.pgwire.frame.ClientSocket;
 import io.partita.pgwire.frame.WireError;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
 import io.partita.session.registry.SessionOrigin;
 import io.partita.session.service.Sessions;
 import io.partita.session.service.UserWorkspace;
@@ -25,7 +28,10 @@ import java.util.Set;
 public final class ServerEntrance implements Entrance {
     /** The properties that no session can change, and that still apply within a server. */
     private static final Set<ConnectionProperty> OF_SERVER = Set.of(
-            ConnectionProperty.TABLE_PREFIX, ConnectionProperty.VIEWS_FILE, ConnectionProperty.WRITE_UNITS_PER_SECOND);
+            ConnectionProperty.DATABASE,
+            ConnectionProperty.TABLE_PREFIX,
+            ConnectionProperty.VIEWS_FILE,
+            ConnectionProperty.WRITE_UNITS_PER_SECOND);
 
     private final SessionHost host;
     private final ConnectionSettings settings;
@@ -71,10 +77,7 @@ public final class ServerEntrance implements Entrance {
         authenticated.run();
         SessionService.User user = holder.user();
         CurrentUser.set(user);
-        ConnectionSettings own = settings.text(ConnectionProperty.DATABASE).equals(Databases.DEFAULT)
-                        && host.hasDatabase(settings.prefix(), login.database())
-                ? settings.with(ConnectionProperty.DATABASE, login.database())
-                : settings;
+        ConnectionSettings own = in(login.database());
         UserWorkspace workspace = sessions().admit(session, user, own.prefix());
         if (workspace == null) {
             throw Entrance.full();
@@ -88,5 +91,21 @@ public final class ServerEntrance implements Entrance {
                         socket.peer(),
                         SessionOrigin.Route.POSTGRESQL),
                 user::isValid);
+    }
+
+    /** The settings for a client that asks for a database. The session deals with a name that no database has, because its edition decides on that. */
+    private ConnectionSettings in(String wanted) throws SQLException {
+        boolean exists = host.hasDatabase(settings.prefix(), wanted);
+        String only = settings.text(ConnectionProperty.DATABASE);
+        if (!settings.isSet(ConnectionProperty.DATABASE)) {
+            return exists ? settings.with(ConnectionProperty.DATABASE, wanted) : settings;
+        } else if (!host.hasDatabase(settings.prefix(), only)) {
+            throw SqlErrors.of(QueryException.unknownDatabase(only));
+        } else if (exists && !Databases.prefixOf(wanted).equals(Databases.prefixOf(only))) {
+            throw SqlErrors.of(new QueryException(
+                    QueryErrorCode.UNKNOWN_DATABASE,
+                    "this port serves only the database \"" + only + "\"; connect to that one, or use another port"));
+        }
+        return settings;
     }
 }

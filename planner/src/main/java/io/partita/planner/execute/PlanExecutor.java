@@ -7,6 +7,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
+import io.partita.planner.execute.access.DatabaseStore;
 import io.partita.planner.execute.access.ReadState;
 import io.partita.planner.execute.access.UnexpiredItems;
 import io.partita.planner.execute.access.Workers;
@@ -183,6 +184,7 @@ public final class PlanExecutor {
         }
         if (plan instanceof Plan.Defining defining) {
             execution.checkRunning();
+            DatabaseStore.requireCurrent(catalog.databases());
             ShortNames.check(defining, execution);
             if (defining instanceof Plan.OfBackups backups) {
                 new BackupExecutor(catalog, context(store, arguments, execution, true), changes(execution))

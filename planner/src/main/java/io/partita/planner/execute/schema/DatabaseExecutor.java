@@ -6,6 +6,7 @@ import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.scope.Databases;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -43,10 +44,38 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
                     QueryErrorCode.OBJECT_IN_USE,
                     "a connection cannot drop its own database; connect to the database partita");
         } else if (databases.exists(plan.name())) {
+            databases.tablesOf(plan.name()).forEach(table -> requireDroppable(plan.name(), table));
             outwaitSessions(plan);
             databases.drop(plan.name());
         } else if (!plan.ifExists()) {
             throw QueryException.unknownDatabase(plan.name());
+        }
+    }
+
+    /** Finds a refusal before any session is ended or any table is dropped. */
+    private void requireDroppable(String database, String table) {
+        String refusal = "database \"" + database + "\" stays as it is, because its table \""
+                + StoredNames.shown(table.substring(Databases.prefixOf(database).length())) + "\" ";
+        boolean isProtected;
+        boolean isDenied;
+        try {
+            isProtected =
+                    databases.root().describeKeys(table).definition().settings().deletionProtected();
+            isDenied = databases.root().rights(table).denied().contains("DeleteTable");
+        } catch (StoreException failure) {
+            // A user may have the right to drop a table without the right to describe it.
+            if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND || failure.code() == ErrorCode.ACCESS_DENIED) {
+                return;
+            }
+            throw failure;
+        }
+        if (isProtected) {
+            throw StoreException.validation(refusal
+                    + "is protected against deletion; first turn that off with an SDK's UpdateTable of " + table);
+        } else if (isDenied) {
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    refusal + "may not be dropped by this user, who needs dynamodb:DeleteTable on " + table);
         }
     }
 

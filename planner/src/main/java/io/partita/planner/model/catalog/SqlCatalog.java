@@ -131,7 +131,19 @@ public final class SqlCatalog {
 
     /** The stored name that CREATE TABLE gives a table. */
     public String newName(Identifier name) {
-        return temporaryNames.ofNew(name);
+        return temporaryNames.ofNew(reachable(name));
+    }
+
+    /** Each name that a statement gives for a table passes this check. */
+    public Identifier reachable(Identifier name) {
+        if (databases().isOutOfReach(StoredNames.of(name.text()))) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_TABLE,
+                    "the name \"" + name.text()
+                            + "\" is reserved for keeping databases apart; connect to the database of a table, and use its name there",
+                    name.position());
+        }
+        return name;
     }
 
     /** Whether a name means the table with a stored name, once that table exists. */
@@ -143,7 +155,7 @@ public final class SqlCatalog {
 
     /** The stored name of the temporary table that a name means, or null if it means none. */
     public @Nullable String temporaryTable(Identifier name) {
-        return temporaryNames.find(name, this::hasTable);
+        return temporaryNames.find(reachable(name), this::hasTable);
     }
 
     /** The stored name of the table that has exactly this name in SQL. A temporary table hides a permanent one. */

@@ -10,6 +10,7 @@ import io.partita.shell.encoding.SettingsText;
 import io.partita.shell.options.CommandGroup;
 import io.partita.shell.options.OutputOptions;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -79,13 +80,21 @@ public final class PolicyCommand extends CommandGroup {
     }
 
     /** Reads a policy; what is wrong is said with the name of the file. */
-    private static Policy parse(Path file, PolicyScope scope) throws IOException {
+    private Policy parse(Path file, PolicyScope scope) throws IOException {
         if (Files.size(file) > MAX_BYTES) {
             throw new IOException(
                     file + " is too long for a policy; the limit is " + Policy.LONGEST_TEXT + " characters");
         }
         try {
-            return Policy.parse(SettingsText.read(file, MAX_BYTES), scope);
+            Policy policy = Policy.parse(SettingsText.read(file, MAX_BYTES), scope);
+            PrintWriter errors = specification().commandLine().getErr();
+            for (String resource : policy.resourcesThatOpenDatabases()) {
+                errors.println(
+                        "warning: " + resource
+                                + " also opens the tables of every database that CREATE DATABASE adds, which are stored as partita_db.NAME.TABLE; name the tables that you mean, or deny those of other databases");
+            }
+            errors.flush();
+            return policy;
         } catch (PolicyException notAPolicy) {
             throw new IOException(file + ": " + notAPolicy.getMessage(), notAPolicy);
         }

@@ -21,6 +21,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class CommandsTest {
@@ -130,6 +132,29 @@ class CommandsTest {
         Result tooLong = run("user", "session", "anna", "--duration", "P8D");
         assertThat(tooLong.code()).isEqualTo(2);
         assertThat(tooLong.errors()).contains("at most seven days");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "partita_*, true",
+        "partita*, true",
+        "p*, true",
+        "*partita_*, true",
+        "app_partita_*, true",
+        "${aws:username}_partita_*, true",
+        "*, false",
+        "app_*, false",
+        "partita_guards_*, false",
+        "partita_db.*, false",
+        "partita_db.shop.partita_*, false"
+    })
+    void aPolicyThatOpensOtherDatabasesGetsAWarning(String tables, boolean warns) throws IOException {
+        Path file = Files.writeString(data.resolve("wide.json"), POLICY.replace("${aws:username}", tables));
+        good("user", "create", "anna");
+        Result result = run("policy", "put", "wide", file.toString());
+        assertThat(result.code()).isZero();
+        assertThat(result.errors().contains(tables + " also opens the tables of every database"))
+                .isEqualTo(warns);
     }
 
     @Test

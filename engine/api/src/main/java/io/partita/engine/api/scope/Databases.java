@@ -8,6 +8,7 @@ import io.partita.engine.api.system.TemporarySchema;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +59,13 @@ public record Databases(ItemStore root, String current) {
         return table.startsWith(START) || table.equals(MARK);
     }
 
+    /** Whether a name in the caller's database is that of its mark, or of a table of another database. */
+    public boolean isOutOfReach(String table) {
+        return current.equals(DEFAULT)
+                ? table.startsWith(START) && PREFIX.matcher(table).lookingAt()
+                : table.equals(MARK);
+    }
+
     /** The names of all databases, or only the certain ones if the caller may not list tables. */
     public List<String> names() {
         Set<String> names = new TreeSet<>(List.of(DEFAULT, current));
@@ -93,10 +101,22 @@ public record Databases(ItemStore root, String current) {
 
     /** Drops a database other than the default one. Its mark goes last, so a drop that was interrupted can be repeated. Temporary tables end with their connections. */
     public void drop(String name) {
-        String prefix = START + name + ".";
-        MarkedTables.drop(
-                root,
-                table -> table.startsWith(prefix) && !table.equals(prefix + MARK) && TemporarySchema.in(table) == null);
-        MarkedTables.drop(root, (prefix + MARK)::equals);
+        String mark = START + name + "." + MARK;
+        Predicate<String> isContent = table -> isDroppedWith(name, table) && !table.equals(mark);
+        MarkedTables.drop(root, isContent);
+        MarkedTables.drop(root, mark::equals);
+        // A client without a session may have created a table meanwhile. From now on, it finds the mark gone.
+        MarkedTables.drop(root, isContent.and(table -> !exists(name)));
+    }
+
+    /** The stored names of the tables that {@link #drop} would drop. */
+    public List<String> tablesOf(String name) {
+        return root.listTables().stream()
+                .filter(table -> isDroppedWith(name, table))
+                .toList();
+    }
+
+    private static boolean isDroppedWith(String name, String table) {
+        return table.startsWith(START + name + ".") && TemporarySchema.in(table) == null;
     }
 }

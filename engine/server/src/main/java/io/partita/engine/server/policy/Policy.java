@@ -1,5 +1,6 @@
 package io.partita.engine.server.policy;
 
+import io.partita.engine.api.scope.Databases;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class Policy {
     /** Longer texts are refused: three times what a managed policy of AWS may have, white space included. */
     public static final int LONGEST_TEXT = 20_480;
+
+    private static final String ANY_USER = "${" + ConditionKey.USER_NAME.text() + "}";
 
     private final String text;
     private final List<PolicyStatement> statements;
@@ -60,6 +63,33 @@ public final class Policy {
                 .flatMap(condition -> condition.values().stream()
                         .filter(range -> condition.operator().fits(range, "").test(address)))
                 .map(range -> range.literal(""));
+    }
+
+    /** The allowed resources that look as if they meant Partita's own tables, but also cover the tables of all further databases. */
+    public List<String> resourcesThatOpenDatabases() {
+        return statements.stream()
+                .filter(statement -> statement.effect() == Effect.ALLOW && !statement.isNotResource())
+                .flatMap(statement ->
+                        statement.resources().stream().filter(resource -> opensDatabases(statement, resource)))
+                .map(resource -> resource.literal(ANY_USER))
+                .distinct()
+                .toList();
+    }
+
+    /** Tries a table and a database whose names no policy spells out, under the table prefix of the resource. */
+    private boolean opensDatabases(PolicyStatement allowing, PolicyText resource) {
+        String text = resource.literal(ANY_USER);
+        String start = text.substring(0, Math.max(text.lastIndexOf("partita"), text.indexOf('/') + 1));
+        String foreign = start + Databases.prefixOf("~") + "~";
+        WildcardPattern pattern = resource.pattern(ANY_USER);
+        return !text.contains("partita_db")
+                && pattern.matches(foreign)
+                && !pattern.matches(start + "~")
+                && statements.stream()
+                        .noneMatch(other -> other.effect() == Effect.DENY
+                                && other.conditions().isEmpty()
+                                && other.actions().containsAll(allowing.actions())
+                                && other.bind("anybody").isAbout(foreign));
     }
 
     /** As it was written. */

@@ -36,6 +36,7 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
             Action.DELETE_ITEM,
             Action.CREATE_TABLE,
             Action.UPDATE_TABLE,
+            Action.DELETE_TABLE,
             Action.CREATE_BACKUP,
             Action.RESTORE_TABLE_FROM_BACKUP,
             Action.RESTORE_TABLE_TO_POINT_IN_TIME);

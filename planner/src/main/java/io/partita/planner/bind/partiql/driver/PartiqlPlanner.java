@@ -72,6 +72,7 @@ public final class PartiqlPlanner {
                     statement.position());
         }
         ParsedStatement parsed = ParsedStatement.of(statement, binding);
+        session.catalog().reachable(new Identifier(parsed.table(), true, statement.position()));
         boolean writes = !(statement instanceof Statement.QueryStatement);
         SqlTable table = session.checked(session.catalog()
                 .settled(
