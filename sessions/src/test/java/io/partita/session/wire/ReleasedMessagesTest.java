@@ -14,36 +14,43 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The revision of release 0.4.0 keeps its name, its layout and its bytes. That release has written the frames. */
+/** Each released revision keeps its name, its layout and its bytes. Its release has written the frames. */
 class ReleasedMessagesTest {
-    private static final Path FILES = Path.of("src/test/resources/revision-2");
+
     private static final List<Class<?>> TYPES =
             List.copyOf(Revisions.LAYOUT.types().keySet());
 
-    @Test
-    void itsFramesKeepTheirMeaning() throws IOException {
-        Messages messages = new Messages(Protocol.named("partita-session/2-8f026b5d-3614-38d7-876e-c3025f757909")
-                .orElseThrow());
-        assertThat(messages.request(frame("request"), count -> {}))
+    @ParameterizedTest
+    @CsvSource({"2, partita-session/2-8f026b5d-3614-38d7-876e-c3025f757909", "3, partita-session/3"})
+    void itsFramesKeepTheirMeaning(int revision, String name) throws IOException {
+        Messages messages = new Messages(Protocol.named(name).orElseThrow());
+        assertThat(messages.request(frame(revision, "request"), count -> {}))
                 .isEqualTo(MessagesTest.execute(MessagesTest.VALUES));
-        assertThat(messages.reply(frame("reply"))).isEqualTo(MessagesTest.REPLY);
-        assertThat(messages.progress(frame("progress"))).isEqualTo(new Execution.Progress("copy", 3, 700));
+        assertThat(messages.reply(frame(revision, "reply"))).isEqualTo(MessagesTest.REPLY);
+        assertThat(messages.progress(frame(revision, "progress"))).isEqualTo(new Execution.Progress("copy", 3, 700));
     }
 
-    private static SessionFrame frame(String name) throws IOException {
-        String digits = Files.readString(FILES.resolve(name + ".hex")).replaceAll("\\s", "");
+    private static Path file(int revision, String name) {
+        return Path.of("src/test/resources/revision-" + revision, name);
+    }
+
+    private static SessionFrame frame(int revision, String name) throws IOException {
+        String digits = Files.readString(file(revision, name + ".hex")).replaceAll("\\s", "");
         return new SessionFrame((byte) 0, HexFormat.of().parseHex(digits));
     }
 
-    @Test
-    void itsMembersKeepTheirOrderAndTheirTypes() throws IOException, NoSuchMethodException {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void itsMembersKeepTheirOrderAndTheirTypes(int revision) throws IOException, NoSuchMethodException {
         List<String> lines = new ArrayList<>();
         for (Class<?> type : TYPES) {
             StringJoiner line = new StringJoiner(" ", name(type) + " ", "").setEmptyValue("");
             for (Layout.Member member : Revisions.LAYOUT.types().get(type)) {
-                if (member.since() == Revisions.FIRST) {
+                if (member.since() <= revision) {
                     line.add(
                             type.isRecord()
                                     ? member.name() + ":"
@@ -54,7 +61,7 @@ class ReleasedMessagesTest {
             lines.add(line.toString());
         }
         lines.removeIf(String::isEmpty);
-        assertThat(lines).containsExactlyElementsOf(Files.readAllLines(FILES.resolve("layout.txt")));
+        assertThat(lines).containsExactlyElementsOf(Files.readAllLines(file(revision, "layout.txt")));
     }
 
     /** A type of the layout goes by its position, so its class may move or get another name. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -313,7 +314,7 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
     void ofOneProcessGivesTheAnswersOfItsRelease(String release) throws Exception {
         Released.unpack(release + "/file.tgz", directory);
         checkAnswers(release, "jdbc:partita:file:" + directory.resolve("file"), Map.of());
@@ -333,7 +334,7 @@ class DataDirectoryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0"})
+    @ValueSource(strings = {"0.2.0", "0.3.0", "0.4.0", "0.5.0"})
     @Tag("extended")
     void ofAClusterGivesTheAnswersOfItsRelease(String release) throws Exception {
         try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
@@ -344,6 +345,7 @@ class DataDirectoryTest {
 
     static Stream<Arguments> releasesOfServers() {
         return Stream.of(
+                        Arguments.of("0.5.0", "PTKAAEUWXV67Q27XLKQS", "YhB+jeOKhrpUwqFQv3tAEaBbVcJdo4xMffjw31vE"),
                         Arguments.of("0.4.0", "PTKAI2CZ3KR6UUME3MUP", "V6TaNlv4sChCzxlUh8TCljuoHg1opHp38mJoNfe1"),
                         Arguments.of("0.3.0", "PTKAGQDZEX3RVQUPDYPR", "GGLk4LWPcy0yvTRMiueJKDn9/2/gotqLwilIM53E"),
                         Arguments.of("0.2.0", "PTKA2QCUPA5BC2T7YPGP", "QaWRGSmocd+QCOzBYBo45Wm4lW1fnKu0WhPMToTw"))
@@ -353,11 +355,21 @@ class DataDirectoryTest {
     private static void checkAnswers(String release, String url, Map<String, String> credentials) throws Exception {
         Properties properties = new Properties();
         properties.putAll(credentials);
-        if (release.equals("0.4.0")) {
-            properties.put("dialect", "postgresql");
-        }
-        try (Connection connection = DriverManager.getConnection(url, properties)) {
-            ReleasedAnswers.check(release + "/answers.txt", connection);
+        Map<String, String> files = switch (release) {
+            case "0.5.0" ->
+                Map.of(
+                        "answers.txt",
+                        "dialect=postgresql&edition=2",
+                        "answers-trial.txt",
+                        "dialect=postgresql&edition=2&database=trial");
+            case "0.4.0" -> Map.of("answers.txt", "dialect=postgresql");
+            default -> Map.of("answers.txt", "dialect=sql");
+        };
+        for (String file : new TreeSet<>(files.keySet()).descendingSet()) {
+            try (Connection connection =
+                    DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + files.get(file), properties)) {
+                ReleasedAnswers.check(release + "/" + file, connection);
+            }
         }
     }
 }

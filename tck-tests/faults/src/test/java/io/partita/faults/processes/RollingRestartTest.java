@@ -76,6 +76,13 @@ class RollingRestartTest {
     @Test
     @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void upgradesFromTheReleaseBeforeConversions() throws Exception {
+        upgradeBesideTransactions(ReleasedJar.of("0.4.0"), true);
+    }
+
+    @Test
+    @Tag("extended")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void noLockTimesOut() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             cluster.start();

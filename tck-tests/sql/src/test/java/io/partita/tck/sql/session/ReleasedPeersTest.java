@@ -37,6 +37,21 @@ class ReleasedPeersTest {
     @ValueSource(booleans = {false, true})
     void bothDriversHaveSessions(boolean isServerReleased) throws Exception {
         meet(ReleasedJar.LAST, isServerReleased, (released, url) -> {
+            for (String execution : List.of("server", "driver")) {
+                work(released, url + "&execution=" + execution + "&tablePrefix=first_" + execution);
+                work(
+                        released,
+                        url + "&edition=2&dialect=postgresql&execution=" + execution + "&tablePrefix=second_"
+                                + execution);
+            }
+        });
+    }
+
+    @Tag("extended")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aReleaseWithoutEditionsHasSessions(boolean isServerReleased) throws Exception {
+        meet("0.4.0", isServerReleased, (released, url) -> {
             work(released, url + "&execution=server");
             work(released, url + "&execution=server&dialect=postgresql&tablePrefix=pg_");
             work(released, url + "&execution=driver&tablePrefix=far_");
