@@ -386,7 +386,7 @@ final class ExpressionBuilder {
         }
         return new PathExpression(
                 new Identifier("EXCLUDED", false, call.name().position()),
-                List.of(new Expression.NameStep(column.root(), column.position())),
+                List.of(new Expression.NameStep(column.root(), Position.NONE)),
                 call.position());
     }
 }

@@ -276,8 +276,9 @@ final class ColumnAlterations {
         generated.requireUnread(slot, column.position());
         slot.definition = changed;
         binder.checkLabels(slot, type.position());
-        ExpressionBinder values =
-                new ExpressionBinder(draft.binding.fixed(), new ColumnScope(draft.name, draft.before.columns()));
+        ColumnScope former = new ColumnScope(draft.name, draft.before.columns());
+        using.ifPresent(former::refuseQualified);
+        ExpressionBinder values = new ExpressionBinder(draft.binding.fixed(), former);
         slot.computed = using.map(values::bind)
                 .orElse(
                         slot.computed != null || slot.origin == null

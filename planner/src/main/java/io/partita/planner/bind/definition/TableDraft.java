@@ -298,6 +298,7 @@ final class TableDraft {
      */
     String text(Expression expression, boolean isCondition, boolean isStored) {
         ColumnScope scope = scope();
+        scope.refuseQualified(expression);
         ExpressionBinder binder = new ExpressionBinder(binding.fixed(), scope);
         Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
         if (varies(bound, isStored)) {

@@ -13,7 +13,6 @@ import io.partita.planner.model.session.Meaning;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +71,9 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
 
     private List<Expression> withRows(List<Expression> arguments) {
         return arguments.stream()
-                .map(argument -> orRow(Objects.requireNonNullElse(starred(argument), argument)))
+                .map(argument -> starred(argument) instanceof PathExpression name
+                        ? orRow(name, scope.tableOfStar(name.root()))
+                        : orRow(argument))
                 .toList();
     }
 
@@ -84,9 +85,16 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
                         && first.elements().size() == 1
                         && first.elements().get(0) instanceof PathExpression path
                         && path.steps().isEmpty()
-                        && scope.tableCalled(path.root()) != null
+                        && isTable(path.root())
                 ? path
                 : null;
+    }
+
+    /** In PartiQL, a star after a column gives its members, also if a table has the same name. */
+    private boolean isTable(Identifier name) {
+        SqlTable table = scope.tableOfStar(name);
+        return table != null
+                && (scope.tableCalled(name) != null || (table.isSqlTable() && binding.has(Meaning.DECLARED_NAMES)));
     }
 
     /** The name of a SQL table stands for all its columns, also those that an item lacks. */
@@ -96,6 +104,10 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
                         && path.steps().isEmpty())
                 ? scope.tableCalled(path.root())
                 : null;
+        return orRow(argument, table);
+    }
+
+    private static Expression orRow(Expression argument, @Nullable SqlTable table) {
         if (table == null || !table.isSqlTable()) {
             return argument;
         }

@@ -1,8 +1,10 @@
 package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.context.Literals;
@@ -13,6 +15,8 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.NameClash;
+import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -56,6 +60,23 @@ public record ColumnScope(String tableName, List<Column> columns, Predicate<Stri
                         QueryErrorCode.UNKNOWN_COLUMN,
                         "table " + tableName + " declares no column " + name.text() + "; declare it with ADD COLUMN",
                         name.position()));
+    }
+
+    /** A rule takes no name of a table. If a column without members has that name too, {@code price.price} would be NULL in every row. */
+    public void refuseQualified(Expression expression) {
+        if (expression instanceof Expression.PathExpression path
+                && StatementNames.isDotted(path)
+                && path.root().text().equalsIgnoreCase(StoredNames.shown(tableName))
+                && find(path.root())
+                        .filter(column -> !NameClash.mayHaveMembers(column.type()))
+                        .isPresent()) {
+            throw new QueryException(
+                    QueryErrorCode.UNKNOWN_COLUMN,
+                    "the column " + path.root().text()
+                            + " has no members; write columns without the name of their table here",
+                    path.position());
+        }
+        Operands.of(expression).forEach(this::refuseQualified);
     }
 
     public Optional<Column> column(@Nullable String name) {

@@ -97,6 +97,11 @@ public abstract class ForwardingScope implements Scope {
     }
 
     @Override
+    public @Nullable SqlTable tableOfStar(Identifier name) {
+        return scope.tableOfStar(name);
+    }
+
+    @Override
     public DocumentPlace place(Scalar leaf) {
         return scope.place(leaf);
     }

@@ -38,6 +38,11 @@ public interface Scope {
         return null;
     }
 
+    /** The table that a name stands for before {@code .*}, where no column hides it; or null. */
+    default @Nullable SqlTable tableOfStar(Identifier name) {
+        return null;
+    }
+
     /** What the steps after any expression mean. */
     default Scalar stepInto(Scalar base, List<PathStep> steps) {
         return PathSteps.stepInto(base, steps);

@@ -54,7 +54,13 @@ final class BlockBinder {
     BlockBinder(Binding binding, RelationBinder relations, Select select, @Nullable RelationScope outer) {
         this.binding = binding;
         this.select = select;
-        this.scope = new RelationScope(binding, outer);
+        // A SELECT that the statement has begins before its FROM. Those that stand for the ON of MERGE and LATERAL do
+        // not.
+        boolean isImplied = select.from()
+                .filter(tables ->
+                        tables.position().offset() <= select.position().offset())
+                .isPresent();
+        this.scope = new RelationScope(binding, outer, isImplied);
         this.expressions = new ExpressionBinder(binding.fixed(), scope);
         this.conditions = new ExpressionBinder(binding, scope);
         this.groups = new GroupBinder(scope, expressions, select.windows());

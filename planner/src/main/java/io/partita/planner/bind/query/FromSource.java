@@ -71,6 +71,14 @@ abstract sealed class FromSource {
         return known(column);
     }
 
+    /** The type of a {@link #known} column. Asking for it does not make the statement read the column. */
+    abstract Optional<SqlType> knownType(Identifier column);
+
+    /** The same, also by a sample of the items. */
+    Optional<SqlType> sampledType(Identifier column) {
+        return knownType(column);
+    }
+
     /** Null if {@link #all} are all the attributes that a row can have. */
     @Nullable
     OpenStar star() {
@@ -97,6 +105,12 @@ abstract sealed class FromSource {
 
     /** All columns that are known, for a star. */
     abstract List<Integer> all();
+
+    private static Optional<SqlType> typeAmong(List<ColumnDescription> columns, Identifier name) {
+        return ViewOutputs.find(columns, name).stream()
+                .mapToObj(place -> columns.get(place).type())
+                .findFirst();
+    }
 
     /** A table: any name may be an attribute of it. */
     static final class OfTable extends FromSource {
@@ -133,6 +147,16 @@ abstract sealed class FromSource {
         @Override
         OptionalInt known(Identifier column) {
             return StatementNames.declared(table, column).isPresent() ? sampled(column) : OptionalInt.empty();
+        }
+
+        @Override
+        Optional<SqlType> knownType(Identifier column) {
+            return StatementNames.declared(table, column).map(Column::type);
+        }
+
+        @Override
+        Optional<SqlType> sampledType(Identifier column) {
+            return binding.names().find(table, column).map(Column::type);
         }
 
         @Override
@@ -241,6 +265,11 @@ abstract sealed class FromSource {
             return DocumentPlace.of(view.scalars().get(used.get(column)), scope);
         }
 
+        @Override
+        Optional<SqlType> knownType(Identifier column) {
+            return typeAmong(view.columns(), column);
+        }
+
         private int use(int column) {
             if (!used.contains(column)) {
                 used.add(column);
@@ -299,6 +328,11 @@ abstract sealed class FromSource {
         @Override
         OptionalInt known(Identifier column) {
             return ViewOutputs.find(columns, column);
+        }
+
+        @Override
+        Optional<SqlType> knownType(Identifier column) {
+            return typeAmong(columns, column);
         }
 
         @Override

@@ -46,7 +46,8 @@ final class OrderBinder {
             Predicate<Identifier> isColumn,
             List<SelectListBinder.Item> outputs,
             List<ColumnDescription> columns) {
-        this.aliases = new AliasScope(scope, isColumn.or(name -> binding.names().isUnsampled(name.text())), outputs);
+        this.aliases = new AliasScope(
+                binding, scope, isColumn.or(name -> binding.names().isUnsampled(name.text())), outputs);
         this.expressions = new ExpressionBinder(binding, aliases);
         this.outputs = outputs;
         this.columns = columns;

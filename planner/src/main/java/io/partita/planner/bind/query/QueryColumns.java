@@ -1,7 +1,9 @@
 package io.partita.planner.bind.query;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Query;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
@@ -44,6 +46,7 @@ final class QueryColumns implements Scope {
 
     /** The query with an ORDER BY of its columns, or of expressions of them, and with bounds. */
     BoundRelation.Query ordered(Binding binding, Query clauses, BoundRelation.Bounds bounds) {
+        clauses.orderBy().forEach(term -> checkDots(term.expression(), binding));
         List<SelectListBinder.Item> outputs = IntStream.range(0, query.columns().size())
                 .mapToObj(i -> new SelectListBinder.Item(
                         new Scalar.Column(i), query.columns().get(i), Optional.empty()))
@@ -65,6 +68,16 @@ final class QueryColumns implements Scope {
                 isOfColumns ? new BoundRelation.Ordered(query.relation(), order, bounds) : block(all(), order, bounds),
                 query.columns(),
                 query.star());
+    }
+
+    /** The tables of the query are out of sight here, also those that have the name of a column. */
+    private void checkDots(Expression term, Binding binding) {
+        if (term instanceof PathExpression path) {
+            ViewOutputs.find(query.columns(), path.root())
+                    .ifPresent(place ->
+                            binding.names().checkDot(query.columns().get(place), path, binding.catalog()::table));
+        }
+        Operands.of(term).forEach(operand -> checkDots(operand, binding));
     }
 
     private BoundRelation block(List<Scalar> outputs, List<SortTerm> order, BoundRelation.Bounds bounds) {

@@ -141,7 +141,7 @@ record RecursionTraces(Query.CommonTable table, List<Identifier> columns) {
     }
 
     private Expression column(Identifier owner, Identifier name) {
-        return new Expression.PathExpression(owner, List.of(new Expression.NameStep(name, at())), at());
+        return new Expression.PathExpression(owner, List.of(new Expression.NameStep(name, Position.NONE)), at());
     }
 
     private SelectItem named(Expression value, Identifier name) {

@@ -16,6 +16,7 @@ import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.DocumentPlace;
 import io.partita.planner.bind.expression.KeyType;
 import io.partita.planner.bind.expression.PathSteps;
+import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.expression.Scope;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -24,8 +25,10 @@ import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.function.GeneratedSeries;
 import io.partita.planner.model.limit.PlanningWork;
+import io.partita.planner.model.names.NameClash;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -42,13 +45,14 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The names of one SELECT over any number of sources, and its fields.
  *
  * <p>A name is looked for among the columns that are known here, then in the queries around, and is otherwise an
- * attribute of the only table there is.
+ * attribute of the only table there is. {@link NameClash} decides between a table and a column of the same name.
  */
 final class RelationScope implements Scope {
     private final StatementNames names;
@@ -58,6 +62,7 @@ final class RelationScope implements Scope {
     private final Map<Scalar, DocumentPlace> outerPlaces = new HashMap<>();
     private final MemberBinder members;
     private final @Nullable RelationScope outer;
+    private final boolean isImplied;
     private @Nullable PathExpression correlation;
     private boolean isHidden;
     private int readsFromWithin;
@@ -95,8 +100,10 @@ final class RelationScope implements Scope {
 
     /**
      * @param outer the scope of the query around this one, or null
+     * @param isImplied whether the statement has a join with that query, of which the binder has made this subquery
      */
-    RelationScope(Binding binding, @Nullable RelationScope outer) {
+    RelationScope(Binding binding, @Nullable RelationScope outer, boolean isImplied) {
+        this.isImplied = isImplied;
         this.names = binding.names();
         this.binding = binding;
         this.work = binding.work();
@@ -322,13 +329,14 @@ final class RelationScope implements Scope {
             return ofOuter(Objects.requireNonNull(outer).find(path), path);
         }
         Scalar found = ofGroup(path);
-        if (found == null) {
+        boolean isRowHidden = found == null && isRowHidden(path);
+        if (found == null && !isRowHidden) {
             found = qualified(path);
         }
-        if (found == null) {
+        if (found == null && !isOfOuterTable(path)) {
             found = unqualified(path);
         }
-        if (found == null) {
+        if (found == null && !isRowHidden) {
             found = row(path);
         }
         if (found != null) {
@@ -342,8 +350,67 @@ final class RelationScope implements Scope {
                 ? null
                 : groupName(path.root())
                         .map(name -> groupNames.get(name).get())
+                        .filter(value ->
+                                !isOfTable(path, nearest(path.root()), Stream.of(new ScalarTypes(this).of(value))))
                         .map(value -> path.steps().isEmpty() ? value : stepInto(value, path.steps()))
                         .orElse(null);
+    }
+
+    /** The sources whose names are seen here, the innermost first. */
+    private Stream<FromSource> visible() {
+        return Stream.iterate(this, Objects::nonNull, scope -> scope.outer)
+                .filter(scope -> !scope.isHidden)
+                .flatMap(scope -> scope.sources.stream());
+    }
+
+    private Optional<FromSource> nearest(Identifier name) {
+        return visible().filter(source -> source.isNamed(name)).findFirst();
+    }
+
+    private Optional<FromSource> own(Identifier name) {
+        return sources.stream().filter(source -> source.isNamed(name)).findFirst();
+    }
+
+    /** Whether the name of a source of this query means a column of another source, here or around. */
+    private boolean isRowHidden(PathExpression path) {
+        Identifier name = path.root();
+        FromSource named = NameClash.qualifiedColumn(path) == null ? own(name).orElse(null) : null;
+        // GROUP AS asks for the row by the very identifier that stands in FROM.
+        if (named == null || named.name().equals(name)) {
+            return false;
+        } else if (named.knownType(name).isPresent()) {
+            return shared(name) != null;
+        }
+        // An undeclared attribute hides the name of a table, but no alias.
+        boolean isAlias =
+                !(named instanceof FromSource.OfTable table && table.scope().isOwnName(name));
+        return visible()
+                .filter(source -> !(source instanceof FromSource.OfValues && source.isNamed(name)))
+                .flatMap(source -> (isAlias ? source.knownType(name) : source.sampledType(name)).stream())
+                .anyMatch(type -> NameClash.hidesRow(path, type));
+    }
+
+    /** Whether a path begins with a table of a query around, although a column of this query may have its name. */
+    private boolean isOfOuterTable(PathExpression path) {
+        if (outer == null
+                || NameClash.qualifiedColumn(path) == null
+                || own(path.root()).isPresent()) {
+            return false;
+        }
+        return (isImplied && outer.own(path.root()).isPresent())
+                || isOfTable(
+                        path,
+                        outer.nearest(path.root()),
+                        sources.stream().flatMap(source -> source.knownType(path.root()).stream()));
+    }
+
+    /** Whether a path names a column of a table, and no member of the values that have the name of that table. */
+    private boolean isOfTable(PathExpression path, Optional<FromSource> table, Stream<SqlType> values) {
+        Identifier column = NameClash.qualifiedColumn(path);
+        return column != null
+                && table.isPresent()
+                && values.noneMatch(type -> NameClash.isMember(
+                        path, type, table.get().sampledType(column).isPresent(), binding.has(Meaning.JSON_VALUES)));
     }
 
     private @Nullable Scalar qualified(PathExpression path) {
@@ -413,17 +480,26 @@ final class RelationScope implements Scope {
                 || (outer != null && outer.knows(name));
     }
 
-    private @Nullable Scalar unqualified(PathExpression path) {
-        Scalar shared = merged.get(path.root().text());
-        if (shared == null && !path.root().quoted()) {
+    /** The value of a column that a join has in common, or null. */
+    private @Nullable Scalar shared(Identifier name) {
+        Scalar shared = merged.get(name.text());
+        if (shared == null && !name.quoted()) {
             shared = leading.values().stream()
                     .flatMap(List::stream)
                     .map(Identifier::text)
-                    .filter(path.root().text()::equalsIgnoreCase)
+                    .filter(name.text()::equalsIgnoreCase)
                     .findFirst()
                     .map(merged::get)
                     .orElse(null);
         }
+        return shared;
+    }
+
+    private @Nullable Scalar unqualified(PathExpression path) {
+        if (StatementNames.isDotted(path) && own(path.root()).isEmpty()) {
+            sources.forEach(source -> checkDot(source, path));
+        }
+        Scalar shared = shared(path.root());
         if (shared != null) {
             return path.steps().isEmpty() ? shared : PathSteps.stepInto(shared, path.steps());
         }
@@ -443,12 +519,21 @@ final class RelationScope implements Scope {
                 : column(owners.get(0), owners.get(0).sampled(path.root()).getAsInt(), path, 0);
     }
 
+    /** Reports a dot after a column that has no members, where the statement has likely left a table out. */
+    private void checkDot(FromSource source, PathExpression path) {
+        if (source instanceof FromSource.OfTable table) {
+            names.checkDot(table.scope().table(), path);
+        } else {
+            source.known(path.root())
+                    .ifPresent(column -> names.checkDot(source.describe(column), path, binding.catalog()::table));
+        }
+    }
+
     /** Whether a path begins with the name of a table of an outer query, which no undeclared attribute hides. */
     private boolean isQualifierAround(PathExpression path) {
         return outer != null
                 && !path.steps().isEmpty()
-                && (outer.sources.stream().anyMatch(source -> source.isNamed(path.root()))
-                        || outer.isQualifierAround(path));
+                && outer.nearest(path.root()).isPresent();
     }
 
     /** All columns of a source of this name as a map. */
@@ -716,16 +801,13 @@ final class RelationScope implements Scope {
 
     @Override
     public @Nullable SqlTable tableCalled(Identifier name) {
-        if (sources.stream().anyMatch(source -> source.known(name).isPresent())) {
-            return null;
-        }
-        for (FromSource source : sources) {
-            if (source.isNamed(name)) {
-                return source instanceof FromSource.OfTable table
-                        ? table.scope().table()
-                        : null;
-            }
-        }
-        return outer == null ? null : outer.tableCalled(name);
+        return visible().anyMatch(source -> source.knownType(name).isPresent()) ? null : tableOfStar(name);
+    }
+
+    @Override
+    public @Nullable SqlTable tableOfStar(Identifier name) {
+        return nearest(name).orElse(null) instanceof FromSource.OfTable table
+                ? table.scope().table()
+                : null;
     }
 }

@@ -58,6 +58,7 @@ public final class TableScope implements Scope {
         this.alias = alias;
 
         this.view = view;
+        names.noteTable(table);
     }
 
     /** The columns of the view that stands for the table, or null. */
@@ -115,6 +116,9 @@ public final class TableScope implements Scope {
                 return new Scalar.WholeItem();
             }
         }
+        if (use == Use.READ) {
+            names.checkDot(table, expression);
+        }
         Path path = new Path(names.use(List.of(table), expression, use), PathSteps.steps(steps));
         return new Scalar.Attribute(names.use(table, path, expression.position(), use));
     }
@@ -126,10 +130,12 @@ public final class TableScope implements Scope {
 
     /** Whether a bare name of the table means an attribute. Only a declared column hides an alias. */
     private boolean hidesTable(Identifier name) {
-        return (name.text().equalsIgnoreCase(StoredNames.shown(table.name()))
-                        ? names.find(table, name)
-                        : column(name.text()))
-                .isPresent();
+        return (isOwnName(name) ? names.find(table, name) : column(name.text())).isPresent();
+    }
+
+    /** Whether a name is the one that the table has without an alias. */
+    public boolean isOwnName(Identifier name) {
+        return name.text().equalsIgnoreCase(StoredNames.shown(table.name()));
     }
 
     /** A column of the view, what lies in one, or all of them as a map. */
@@ -144,7 +150,9 @@ public final class TableScope implements Scope {
                 return columns.row();
             }
         }
-        return within(columns.scalars().get(columns.get(expression.root())), steps);
+        int column = columns.get(expression.root());
+        names.checkDot(columns.columns().get(column), expression, name -> table);
+        return within(columns.scalars().get(column), steps);
     }
 
     /** What a column of the view, or what lies in it, is called. */
@@ -198,7 +206,7 @@ public final class TableScope implements Scope {
         return isTable(qualifier) && hasColumn(column);
     }
 
-    private boolean hasColumn(Identifier name) {
+    public boolean hasColumn(Identifier name) {
         return view == null
                 ? names.find(table, name).isPresent()
                 : view.find(name).isPresent();
@@ -263,6 +271,11 @@ public final class TableScope implements Scope {
     @Override
     public @Nullable SqlTable tableCalled(Identifier name) {
         return view == null && isTable(name) && !hasColumn(name) ? table : null;
+    }
+
+    @Override
+    public @Nullable SqlTable tableOfStar(Identifier name) {
+        return view == null && isTable(name) ? table : null;
     }
 
     @Override

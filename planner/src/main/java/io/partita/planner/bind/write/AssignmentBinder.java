@@ -87,7 +87,7 @@ final class AssignmentBinder {
             return Path.of(carried);
         }
 
-        if ((scope instanceof ConflictScope && ConflictScope.isExcluded(expression))
+        if ((scope instanceof ConflictScope conflict && conflict.isInserted(expression))
                 || !(targets.resolve(expression, use) instanceof Scalar.Attribute attribute)) {
             throw BindingRefusals.invalid(
                     targets.view() == null

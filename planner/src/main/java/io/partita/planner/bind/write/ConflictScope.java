@@ -13,6 +13,8 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
+import io.partita.planner.model.names.NameClash;
+import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.type.SqlType;
@@ -39,7 +41,7 @@ final class ConflictScope extends ForwardingScope {
 
     @Override
     public Scalar resolve(PathExpression expression) {
-        if (!isExcluded(expression)) {
+        if (!isInserted(expression)) {
             return table.resolve(expression);
         }
         if (expression.steps().isEmpty()) {
@@ -69,6 +71,14 @@ final class ConflictScope extends ForwardingScope {
                             refused)
                     : refused;
         }
+    }
+
+    /** Whether a path reads the row that was to be inserted, and no column that is called as that row is. */
+    boolean isInserted(PathExpression path) {
+        return NameClash.qualifiedColumn(path) != null
+                ? isExcluded(path)
+                : isExcluded(path)
+                        && StatementNames.declared(table.table(), path.root()).isEmpty();
     }
 
     static boolean isExcluded(PathExpression path) {

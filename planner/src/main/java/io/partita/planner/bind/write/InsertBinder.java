@@ -201,7 +201,12 @@ public final class InsertBinder {
         ConflictScope names = new ConflictScope(
                 scope,
                 isOpaque ? Use.TESTED : Use.READ,
-                subquery -> new RelationBinder(binding).computedFirst(subquery, UnaryOperator.identity(), with));
+                subquery -> binding.names()
+                        .without(
+                                table,
+                                path -> scope.isTable(path.root()) || ConflictScope.isExcluded(path),
+                                () -> new RelationBinder(binding)
+                                        .computedFirst(subquery, UnaryOperator.identity(), with)));
         ExpressionBinder expressions = new ExpressionBinder(binding, names);
         List<Assignment> assignments = new AssignmentBinder(binding, table, scope, names).bind(clause.assignments());
         WritePredicate predicate = WritePredicate.of(table, clause.where().map(expressions::condition));
@@ -226,7 +231,7 @@ public final class InsertBinder {
                                 new Expression.PathExpression(column, List.of(), position),
                                 new Expression.PathExpression(
                                         new Identifier("EXCLUDED", false, position),
-                                        List.of(new Expression.NameStep(column, position)),
+                                        List.of(new Expression.NameStep(column, Position.NONE)),
                                         position),
                                 position))
                         .toList(),

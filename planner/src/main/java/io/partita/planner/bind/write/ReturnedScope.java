@@ -10,6 +10,7 @@ import io.partita.planner.bind.expression.ScalarTypes;
 import io.partita.planner.bind.query.SelectListBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.names.NameClash;
 import io.partita.planner.model.predicate.AttributePaths;
 import io.partita.planner.model.type.ColumnDescription;
 import java.util.List;
@@ -32,7 +33,18 @@ final class ReturnedScope extends ForwardingScope {
     }
 
     private boolean isOfOthers(PathExpression path) {
-        return !table.knows(path.root()) && query.isKnownToOthers(path);
+        Identifier root = path.root();
+        if (!table.knows(root)) {
+            return query.isKnownToOthers(path);
+        }
+        // As in WHERE, a name before a dot is a table if there is one, and a name by itself is a column if there is
+        // one.
+        return NameClash.qualifiedColumn(path) != null
+                ? !table.isTable(root) && query.isOtherTable(root)
+                : !table.hasColumn(root)
+                        && query.knownColumn(root)
+                                .filter(column -> NameClash.hidesRow(path, column.type()))
+                                .isPresent();
     }
 
     /** The query would compute it of the row as it was before the write. */

@@ -106,7 +106,7 @@ final class ReturningBinder {
                 .map(name -> new Query.Output(
                         star.qualifier()
                                 .map(table -> new Expression.PathExpression(
-                                        table, List.of(new Expression.NameStep(name, at)), at))
+                                        table, List.of(new Expression.NameStep(name, Position.NONE)), at))
                                 .orElse(new Expression.PathExpression(name, List.of(), at)),
                         Optional.of(name),
                         at));

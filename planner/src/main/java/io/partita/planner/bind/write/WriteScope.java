@@ -123,11 +123,17 @@ final class WriteScope extends ForwardingScope {
 
     /** Whether a path begins with one of the other tables, or with a column that one of them is known to have. */
     boolean isKnownToOthers(Expression.PathExpression path) {
-        return otherNames()
-                        .anyMatch(
-                                name -> name.text().equalsIgnoreCase(path.root().text()))
-                || ViewOutputs.find(columns(new Query.AllColumns(Optional.empty(), path.position())), path.root())
-                        .isPresent();
+        return isOtherTable(path.root()) || knownColumn(path.root()).isPresent();
+    }
+
+    boolean isOtherTable(Identifier name) {
+        return otherNames().anyMatch(other -> other.text().equalsIgnoreCase(name.text()));
+    }
+
+    /** The column of this name that one of the tables is known to have. */
+    Optional<ColumnDescription> knownColumn(Identifier name) {
+        List<ColumnDescription> all = columns(new Query.AllColumns(Optional.empty(), name.position()));
+        return ViewOutputs.find(all, name).stream().mapToObj(all::get).findFirst();
     }
 
     /** The names of the tables after FROM or USING, in their order. */

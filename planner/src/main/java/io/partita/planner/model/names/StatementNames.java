@@ -1,6 +1,7 @@
 package io.partita.planner.model.names;
 
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.parser.syntax.Expression.NameStep;
 import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
@@ -16,17 +17,23 @@ import io.partita.planner.model.names.UnsampledName.Use;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,13 +47,17 @@ public final class StatementNames {
 
     private final TableSamples samples;
     private final boolean closesSqlTables;
+    private final boolean jsonHasArrows;
     private final MemberSlips members;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
     private final Map<String, SqlTable> incomplete = new LinkedHashMap<>();
     private final Map<String, SqlTable> undeclared = new LinkedHashMap<>();
     private final Map<MentionKey, Mention> unsampled = new LinkedHashMap<>();
     private final Set<String> qualifiers = new HashSet<>();
+    private final Set<String> tableNames = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<UnsampledName> strayDots = new LinkedHashSet<>();
     private BiConsumer<SqlTable, String> listener = (table, attribute) -> {};
+    private BiPredicate<PathExpression, SqlType> meansUnseenRow = (path, column) -> false;
 
     private record SampleKey(String table, boolean isWide) {}
 
@@ -56,6 +67,7 @@ public final class StatementNames {
 
     public StatementNames(TableSamples samples, SessionOptions options) {
         this.closesSqlTables = options.has(Meaning.DECLARED_NAMES);
+        this.jsonHasArrows = options.has(Meaning.JSON_VALUES);
         this.members = new MemberSlips(samples, options);
         this.samples = samples;
     }
@@ -180,20 +192,90 @@ public final class StatementNames {
         return path;
     }
 
+    /** Binds a subquery that cannot see a row of the statement. A column must not answer in place of that row. */
+    public <T> T without(SqlTable table, Predicate<PathExpression> beginsWithRow, Supplier<T> binder) {
+        BiPredicate<PathExpression, SqlType> before = meansUnseenRow;
+        meansUnseenRow = (path, column) -> beginsWithRow.test(path)
+                && !NameClash.isMember(
+                        path,
+                        column,
+                        find(table, NameClash.qualifiedColumn(path)).isPresent(),
+                        jsonHasArrows);
+        T bound = binder.get();
+        meansUnseenRow = before;
+        return bound;
+    }
+
+    /** Records that the statement reads or writes a table. */
+    public void noteTable(SqlTable table) {
+        tableNames.add(StoredNames.shown(table.name()));
+    }
+
+    /**
+     * Checks a path whose first name is no table, and may be a column of this one. If that column has no members, a dot after
+     * it counts as one after an unknown name.
+     */
+    public void checkDot(SqlTable table, PathExpression path) {
+        if (isDotted(path)) {
+            find(table, path.root()).ifPresent(column -> checkDot(table, column, path));
+        }
+    }
+
+    /** The same for the column of a view or a query that the path begins with. */
+    public void checkDot(ColumnDescription column, PathExpression path, Function<String, SqlTable> tables) {
+        if (isDotted(path) && meansUnseenRow.test(path, column.type())) {
+            throw unknownTable(path.root());
+        } else if (!isDotted(path) || NameClash.mayHaveMembers(column.certainType())) {
+            return;
+        }
+        if (column.table() == null || column.attribute() == null) {
+            refuseQualifier(List.of(), path.root());
+        } else {
+            SqlTable table = tables.apply(column.table());
+            table.column(column.attribute()).ifPresent(declared -> checkDot(table, declared, path));
+        }
+    }
+
+    private void checkDot(SqlTable table, Column column, PathExpression path) {
+        if (meansUnseenRow.test(path, column.type())) {
+            throw unknownTable(path.root());
+        }
+        boolean hasFixedType = table.isSqlTable() && column.origin() != Column.Origin.SAMPLED;
+        // PartiQL may step into any attribute of a document. That is suspect only under the name of a table of the
+        // statement.
+        if (NameClash.mayHaveMembers(column.type())
+                || !(hasFixedType || tableNames.contains(path.root().text()))) {
+            return;
+        }
+        if (hasFixedType) {
+            refuseQualifier(List.of(table), path.root());
+        }
+        Path member = new Path(
+                column.name(),
+                List.of(new Path.Name(((NameStep) path.steps().get(0)).name().text())));
+        incomplete.put(table.name(), table);
+        strayDots.add(new UnsampledName(
+                path.root(), member, List.of(table.name()), Use.READ, null, false, hasFixedType, true));
+    }
+
     /** Refuses an unknown name before a dot, if the tables can have no undeclared attribute that it might mean. */
     public void refuseQualifier(List<SqlTable> tables, Identifier name) {
         if (closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
-            throw new QueryException(
-                    QueryErrorCode.UNKNOWN_TABLE,
-                    "there is no table \"" + name.text()
-                            + "\" here; add it to FROM, or write the alias that it has there",
-                    name.position());
+            throw unknownTable(name);
         }
+    }
+
+    private static QueryException unknownTable(Identifier name) {
+        return new QueryException(
+                QueryErrorCode.UNKNOWN_TABLE,
+                "there is no table \"" + name.text() + "\" here; add it to FROM, or write the alias that it has there",
+                name.position());
     }
 
     /** Records that the statement tests whether an attribute exists, so that its absence is expected. */
     public void tested(String attribute) {
         members.tested(attribute);
+        strayDots.removeIf(dot -> dot.name().text().equals(attribute));
         unsampled.replaceAll((key, mention) -> key.attribute().equals(attribute) && mention.use() == Use.READ
                 ? new Mention(mention.tables(), mention.name(), Use.TESTED)
                 : mention);
@@ -233,7 +315,8 @@ public final class StatementNames {
                                         .limit(MOST_REPORTED)
                                         .map(this::describe)
                                         .filter(name -> name.use() == Use.READ || name.isSlip()),
-                                members.checked())
+                                Stream.concat(
+                                        members.checked(), strayDots.stream().limit(MOST_REPORTED)))
                         .toList());
     }
 

@@ -96,7 +96,8 @@ public record UnsampledName(
     private String advice() {
         return spelling()
                 + (isQualifier && (areAllDeclared || !isSlip)
-                        ? " If it is a table, add it to FROM, or write the alias that it has there."
+                        ? " If " + (path.isTopLevel() ? "it" : name.text())
+                                + " is a table, add it to FROM, or write the alias that it has there."
                         : "");
     }
 

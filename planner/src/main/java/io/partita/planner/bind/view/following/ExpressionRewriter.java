@@ -13,7 +13,6 @@ import io.partita.planner.bind.view.following.TracedColumn.State;
 import io.partita.planner.bind.view.following.TracedScope.Meaning;
 import io.partita.planner.model.constraint.RuleText;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Rewrites the names in the expressions of one SELECT.
@@ -133,14 +132,17 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
         Identifier source = meaning.source().name();
         if (!meaning.isQualified()
                 && !isOutput(name, State.AFTER)
-                && scope.resolve(name, firstStep(path), State.AFTER).equals(List.of(meaning))) {
+                && meanings(new PathExpression(name, path.steps(), path.position()), State.AFTER)
+                        .equals(List.of(meaning))) {
             draft.edits.replace(path.root().position(), written);
         } else if (source.text().isEmpty()
-                || !scope.resolve(source, name, State.AFTER)
+                || !meanings(
+                                new PathExpression(source, List.of(new NameStep(name, Position.NONE)), Position.NONE),
+                                State.AFTER)
                         .equals(List.of(new Meaning(meaning.source(), column, true)))) {
             draft.needsPinning = true;
         } else if (meaning.isQualified()) {
-            Position step = firstStep(path).position();
+            Position step = TracedScope.firstStep(path).position();
             boolean isText = draft.edits.original(step).startsWith("'");
             draft.edits.replace(step, isText ? "'" + name.text().replace("'", "''") + "'" : written);
         } else {
@@ -153,11 +155,7 @@ record ExpressionRewriter(ViewDraft draft, QueryRewriter queries, TracedScope sc
     }
 
     private List<Meaning> meanings(PathExpression path, State state) {
-        return scope.resolve(path.root(), firstStep(path), state);
-    }
-
-    private static @Nullable Identifier firstStep(PathExpression path) {
-        return !path.steps().isEmpty() && path.steps().get(0) instanceof NameStep step ? step.name() : null;
+        return scope.resolve(path, state, draft.jsonHasArrows());
     }
 
     /** A name as it is read back from the new text. */

@@ -22,9 +22,9 @@ record QueryRewriter(FollowingViews views, ViewDraft draft, List<Source> commonT
         QueryRewriter inner = this;
         for (Query.CommonTable table : query.with()) {
             QueryRewriter ofTable = query.recursive() && table.query().body() instanceof Query.SetOperation union
-                    ? inner.with(table, inner.rewrite(table.query().with(union.left()), null))
+                    ? inner.with(table, inner.rewrite(table.query().with(union.left()), outer))
                     : inner;
-            inner = inner.with(table, ofTable.rewrite(table.query(), null));
+            inner = inner.with(table, ofTable.rewrite(table.query(), outer));
         }
         ExpressionRewriter expressions = new ExpressionRewriter(draft, inner, new TracedScope(outer), List.of());
         List<TracedColumn> columns = inner.body(query.body(), expressions);

@@ -4,8 +4,11 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.TableColumns;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param isMoved whether the change puts the columns in another order at this place
  */
 record TracedColumn(@Nullable Name before, @Nullable Name after, boolean isMoved) {
-    /** A declared name takes precedence over one that only a sample shows. */
-    record Name(String text, boolean isDeclared) {
+    /**
+     * A declared name takes precedence over one that only a sample shows.
+     *
+     * @param type null for a column that a query lists, whose type only the binder knows
+     */
+    record Name(String text, boolean isDeclared, @Nullable SqlType type) {
         static Name of(Column column) {
-            return new Name(column.name(), column.origin() != Column.Origin.SAMPLED);
+            return new Name(column.name(), column.origin() != Column.Origin.SAMPLED, column.type());
         }
     }
 
@@ -35,7 +42,7 @@ record TracedColumn(@Nullable Name before, @Nullable Name after, boolean isMoved
     }
 
     static TracedColumn fixed(String label) {
-        return fixed(new Name(label, true));
+        return fixed(new Name(label, true, null));
     }
 
     /**
@@ -44,19 +51,21 @@ record TracedColumn(@Nullable Name before, @Nullable Name after, boolean isMoved
      * @param sampled its present columns, with the undeclared attributes
      */
     static List<TracedColumn> of(Plan.ChangingTable change, List<Column> sampled) {
-        List<String> names =
-                TableColumns.of(change.after()).stream().map(Column::name).toList();
-        List<String> unmatched = new ArrayList<>(names);
+        Map<String, SqlType> types = new LinkedHashMap<>();
+        TableColumns.of(change.after()).forEach(column -> types.put(column.name(), column.type()));
+        List<String> unmatched = new ArrayList<>(types.keySet());
         List<TracedColumn> columns = new ArrayList<>();
         for (Column column : sampled) {
             String name = nameAfter(change, column.name());
             columns.add(new TracedColumn(
                     Name.of(column),
-                    name == null ? null : new Name(name, names.contains(name)),
+                    name == null
+                            ? null
+                            : new Name(name, types.containsKey(name), types.getOrDefault(name, column.type())),
                     unmatched.indexOf(name) > 0));
             unmatched.remove(name);
         }
-        unmatched.forEach(name -> columns.add(new TracedColumn(null, new Name(name, true), false)));
+        unmatched.forEach(name -> columns.add(new TracedColumn(null, new Name(name, true, types.get(name)), false)));
         return columns;
     }
 
@@ -113,8 +122,8 @@ record TracedColumn(@Nullable Name before, @Nullable Name after, boolean isMoved
     /** The column as a query passes it on with {@code *}. */
     TracedColumn selected() {
         return new TracedColumn(
-                before == null ? null : new Name(before.text(), true),
-                after == null ? null : new Name(after.text(), true),
+                before == null ? null : new Name(before.text(), true, before.type()),
+                after == null ? null : new Name(after.text(), true, after.type()),
                 isMoved);
     }
 }

@@ -1,12 +1,18 @@
 package io.partita.planner.bind.view.following;
 
+import io.partita.parser.syntax.Expression.NameStep;
+import io.partita.parser.syntax.Expression.PathExpression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.view.following.TracedColumn.State;
+import io.partita.planner.model.names.NameClash;
+import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The sources of one SELECT. It looks names up in the order of the binder, in the state before or after a change. */
@@ -64,11 +70,14 @@ final class TracedScope {
                 .toList();
     }
 
-    /** The meanings of {@code root} or {@code root.step}: several if it is ambiguous, and none if no single source has it. */
-    List<Meaning> resolve(Identifier root, @Nullable Identifier step, State state) {
+    /** The meanings of a path: several if it is ambiguous or depends on an unknown type, and none if no single source has it. */
+    List<Meaning> resolve(PathExpression path, State state, boolean jsonHasArrows) {
+        Identifier root = path.root();
+        Identifier step = firstStep(path);
         Source named = sources.stream()
                 .filter(source -> source.isNamed(root))
                 .findFirst()
+                .filter(source -> !isRowHidden(source, path, state))
                 .orElse(null);
         if (named != null) {
             TracedColumn column = TracedColumn.find(named.columns(), step == null ? root : step, state)
@@ -77,17 +86,52 @@ final class TracedScope {
                 return List.of(new Meaning(named, column, step != null));
             }
         }
+        List<Meaning> owners = owners(root, state, true);
+        Source around = named != null || outer == null || step == null
+                ? null
+                : outer.visible()
+                        .filter(source -> source.isNamed(root))
+                        .findFirst()
+                        .orElse(null);
+        if (around != null && !path.beginsWithArrow()) {
+            boolean isInTable = TracedColumn.find(around.columns(), step, state).isPresent();
+            List<@Nullable SqlType> types = owners.stream()
+                    .map(owner -> owner.column().name(state).type())
+                    .toList();
+            if (types.stream().anyMatch(Objects::isNull)) {
+                return Stream.concat(owners.stream(), outer.resolve(path, state, jsonHasArrows).stream())
+                        .toList();
+            } else if (types.stream().noneMatch(type -> NameClash.isMember(path, type, isInTable, jsonHasArrows))) {
+                return outer.resolve(path, state, jsonHasArrows);
+            }
+        }
         if (merged.contains(root.text())) {
             return List.of();
         }
-        List<Meaning> owners = owners(root, state, true);
-        if (owners.isEmpty() && (step == null || !isQualifierAround(root))) {
+        if (owners.isEmpty() && around == null) {
             owners = owners(root, state, false);
         }
         if (owners.isEmpty() && named != null) {
             return List.of(new Meaning(named, null, step != null));
         }
-        return owners.isEmpty() && outer != null ? outer.resolve(root, step, state) : owners;
+        return owners.isEmpty() && outer != null ? outer.resolve(path, state, jsonHasArrows) : owners;
+    }
+
+    static @Nullable Identifier firstStep(PathExpression path) {
+        return !path.steps().isEmpty() && path.steps().get(0) instanceof NameStep step ? step.name() : null;
+    }
+
+    /** Whether the name of a source means a column. A bare name that its own table has needs no further search. */
+    private boolean isRowHidden(Source named, PathExpression path, State state) {
+        if (firstStep(path) == null
+                && TracedColumn.find(named.columns(), path.root(), state).isPresent()) {
+            return merged.contains(path.root().text());
+        }
+        return visible()
+                .flatMap(source -> TracedColumn.find(source.columns(), path.root(), state).stream())
+                .map(column -> column.name(state))
+                .anyMatch(name -> name.isDeclared()
+                        && NameClash.hidesRow(path, Objects.requireNonNullElse(name.type(), SqlType.ANY)));
     }
 
     private List<Meaning> owners(Identifier name, State state, boolean isDeclared) {
@@ -99,8 +143,7 @@ final class TracedScope {
                 .toList();
     }
 
-    private boolean isQualifierAround(Identifier name) {
-        return outer != null
-                && (outer.sources.stream().anyMatch(source -> source.isNamed(name)) || outer.isQualifierAround(name));
+    private Stream<Source> visible() {
+        return outer == null ? sources.stream() : Stream.concat(sources.stream(), outer.visible());
     }
 }

@@ -48,6 +48,10 @@ final class ViewDraft {
         this.isPinned = isPinned;
     }
 
+    boolean jsonHasArrows() {
+        return dialect.has(Meaning.JSON_VALUES);
+    }
+
     /** Notes that the rows of the view depend on the values of a column. */
     void use(TracedColumn column) {
         if (column.isDropped()) {
