@@ -41,7 +41,7 @@ final class Failures {
     static String script(List<RandomTable> tables, RandomStatement statement, Reference reference) {
         List<String> lines = new ArrayList<>();
         for (RandomTable table : tables) {
-            if (statement.text().contains(table.name())) {
+            if (statement.uses(table)) {
                 lines.add(table.ours());
                 lines.addAll(table.inserts());
             }

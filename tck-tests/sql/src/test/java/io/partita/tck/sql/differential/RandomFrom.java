@@ -45,8 +45,13 @@ final class RandomFrom {
         StringBuilder text = new StringBuilder(first.text());
         List<Atom> atoms = new ArrayList<>(first.atoms());
         while (sources.size() < count) {
-            Source next = source(subqueries);
-            text.append(join(atoms, next));
+            boolean isLateral = queries.reference().isWhole() && subqueries > 0 && choices.percent(15);
+            Source next = isLateral ? lateral(atoms, subqueries) : source(subqueries);
+            text.append(
+                    isLateral
+                            ? choices.either(" JOIN ", " LEFT JOIN ") + next.text() + " ON "
+                                    + (choices.percent(50) ? equality(atoms, next.atoms()) : "TRUE")
+                            : join(atoms, next));
             atoms.addAll(next.atoms());
             sources.add(next);
         }
@@ -74,31 +79,33 @@ final class RandomFrom {
     private From alone(int subqueries) {
         if (choices.percent(25)) {
             RandomTable table = choices.oneOf(queries.tables());
-            Source source = new Source(table.name(), table.atoms(""), table.keyAtoms(""), table.hint());
-            return from(table.name(), source.atoms(), List.of(source));
+            Source source =
+                    new Source(table.as(queries.names().of(table)), table.atoms(""), table.keyAtoms(""), table.hint());
+            return from(source.text(), source.atoms(), List.of(source));
         }
         Source source = source(subqueries);
         return from(source.text(), source.atoms(), List.of(source));
     }
 
     private Source source(int subqueries) {
-        String alias = queries.alias();
         int kind = choices.below(20);
         if (kind >= 17 && subqueries > 0) {
-            return derived(alias, subqueries);
+            return derived(queries.alias(), subqueries);
         } else if (kind == 16) {
-            return full(alias);
+            return full(queries.alias());
         } else if (kind >= 12 && !queries.commonTables().isEmpty()) {
             RandomQuery.CommonTable common = choices.oneOf(queries.commonTables());
+            String alias = queries.alias();
             List<Atom> atoms = columns(alias, common.kinds());
             return new Source(common.name() + " " + alias, atoms, atoms, null);
         }
-        return table(alias);
+        return table();
     }
 
-    private Source table(String alias) {
+    private Source table() {
         RandomTable table = choices.oneOf(queries.tables());
-        return new Source(table.name() + " " + alias, table.atoms(alias), table.keyAtoms(alias), table.hint());
+        String alias = queries.names().of(table);
+        return new Source(table.as(alias), table.atoms(alias), table.keyAtoms(alias), table.hint());
     }
 
     private Source derived(String alias, int subqueries) {
@@ -108,18 +115,29 @@ final class RandomFrom {
         return new Source("(" + query + ") " + alias, atoms, atoms, null);
     }
 
+    private Source lateral(List<Atom> left, int subqueries) {
+        String alias = queries.alias();
+        List<Kind> kinds = queries.kinds(3);
+        List<Atom> atoms = columns(alias, kinds);
+        return new Source(
+                "LATERAL (" + queries.within(kinds, new Scope(left, List.of(), subqueries)) + ") " + alias,
+                atoms,
+                atoms,
+                null);
+    }
+
     static List<Atom> columns(String alias, List<Kind> kinds) {
         List<Atom> atoms = new ArrayList<>();
         for (int i = 0; i < kinds.size(); i++) {
-            atoms.add(new Atom(alias + ".c" + i, kinds.get(i)));
+            atoms.add(new Atom(alias + "." + Names.at(i), kinds.get(i)));
         }
         return atoms;
     }
 
     /** A full join, which H2 has to be told in other words. */
     private Source full(String alias) {
-        Source left = table(queries.alias());
-        Source right = table(queries.alias());
+        Source left = table();
+        Source right = table();
         String condition = equality(left.atoms(), right.atoms());
         List<Atom> both = new ArrayList<>(left.atoms());
         both.addAll(right.atoms());
@@ -139,7 +157,7 @@ final class RandomFrom {
         List<String> outputs = new ArrayList<>();
         for (int i = 0; i < atoms.size(); i++) {
             Atom atom = atoms.get(i);
-            outputs.add((absent.contains(atom) ? "NULL" : atom.text()) + " AS c" + i);
+            outputs.add((absent.contains(atom) ? "NULL" : atom.text()) + " AS " + Names.at(i));
         }
         return String.join(", ", outputs);
     }

@@ -21,13 +21,14 @@ final class RandomQuery {
     private final RandomWindow windows;
     private final RandomGrouping groupings;
     private final RandomFrom sources;
-    private int aliases;
+    private final Names names;
     private boolean crossed;
     private boolean hinted;
 
     RandomQuery(Choices choices, List<RandomTable> tables, Reference reference) {
         this.choices = choices;
         this.tables = tables;
+        this.names = new Names(choices);
         this.reference = reference;
         this.expressions = new RandomExpression(choices, this);
         this.predicates = new RandomPredicate(choices, expressions, this);
@@ -49,8 +50,12 @@ final class RandomQuery {
         return commonTables;
     }
 
+    Names names() {
+        return names;
+    }
+
     String alias() {
-        return "x" + aliases++;
+        return names.alias();
     }
 
     /** Once in a statement everything may be joined with everything. */
@@ -74,7 +79,7 @@ final class RandomQuery {
     RandomStatement statement() {
         if (reference.isWhole() && choices.percent(25)) {
             RandomTable table = choices.oneOf(tables);
-            String write = new RandomWrite(choices, expressions, predicates, table).text();
+            String write = new RandomWrite(choices, this, expressions, predicates, table).text();
             return new RandomStatement(write, false, false, table);
         }
         if (reference.isWhole() && choices.percent(6)) {
@@ -119,7 +124,7 @@ final class RandomQuery {
         List<String> definitions = new ArrayList<>();
         for (int i = choices.between(1, 2); i > 0; i--) {
             List<Kind> kinds = kinds(3);
-            String name = "w" + commonTables.size();
+            String name = Names.ofCommonTable(commonTables.size());
             definitions.add(name + " AS (" + bounded(kinds, new Scope(List.of(), List.of(), 1)) + ")");
             commonTables.add(new CommonTable(name, kinds));
         }
@@ -175,7 +180,7 @@ final class RandomQuery {
 
     private String select(List<Kind> kinds, Scope scope) {
         RandomFrom.From from = sources.of(
-                Math.max(1, Math.min(reference.isWhole() ? 2 : 5, MOST_TABLES - aliases)), scope.subqueries());
+                Math.max(1, Math.min(reference.isWhole() ? 2 : 5, MOST_TABLES - names.taken())), scope.subqueries());
         Scope rows = scope.over(from.atoms());
         String where = where(rows, 65);
         int form = choices.below(10);
@@ -237,7 +242,7 @@ final class RandomQuery {
     private String outputs(List<Kind> kinds, Scope scope) {
         List<String> outputs = new ArrayList<>();
         for (int i = 0; i < kinds.size(); i++) {
-            outputs.add(expressions.of(kinds.get(i), scope, choices.either(1, 0, 1, 2)) + " AS c" + i);
+            outputs.add(expressions.of(kinds.get(i), scope, choices.either(1, 0, 1, 2)) + " AS " + Names.at(i));
         }
         return String.join(", ", outputs);
     }

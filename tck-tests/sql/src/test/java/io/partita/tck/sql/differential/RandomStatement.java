@@ -23,6 +23,13 @@ record RandomStatement(
         return new RandomStatement(text, ordered, rounded, null);
     }
 
+    /** Whether it reads or writes a table, whose name may also be that of an alias or a column. */
+    boolean uses(RandomTable table) {
+        return Pattern.compile("(FROM|JOIN|INTO|UPDATE|USING)\\s+" + table.name() + "\\b")
+                .matcher(text)
+                .find();
+    }
+
     /** Another text of the same sort. */
     RandomStatement with(String other) {
         return new RandomStatement(other, ordered, rounded, written);

@@ -50,7 +50,7 @@ final class RandomStatements {
         List<RandomTable> tables = new ArrayList<>();
         Choices ofTables = Choices.of(seed);
         for (int i = 0; i < 5; i++) {
-            tables.add(RandomTable.of("tab" + i, ofTables, reference));
+            tables.add(RandomTable.of(i, ofTables, reference));
         }
         try (Databases databases = Databases.of(tables, reference)) {
             for (int i = 0; i < each; i++) {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param indexed the key of the global index, empty if there is none
  * @param rows literals by column, {@code NULL} where there is nothing
  */
-record RandomTable(String name, List<Atom> columns, List<String> key, List<String> indexed, List<List<String>> rows) {
+record RandomTable(int number, List<Atom> columns, List<String> key, List<String> indexed, List<List<String>> rows) {
     static final String INDEX = "by_other";
 
     /** The column of whole numbers, which only some references have. */
     private static final String WHOLE = "i";
 
-    private static final List<Atom> COLUMNS = List.of(
+    static final List<Atom> COLUMNS = List.of(
             new Atom("k", Kind.NUMBER),
             new Atom("r", Kind.NUMBER),
             new Atom("c", Kind.STRING),
@@ -32,7 +32,7 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
             new Atom("d", Kind.DATE),
             new Atom("t", Kind.TIMESTAMP));
 
-    static RandomTable of(String name, Choices choices, Reference reference) {
+    static RandomTable of(int number, Choices choices, Reference reference) {
         List<Kind> kinds = reference.kinds();
         boolean hasTimes = kinds.contains(Kind.TIMESTAMP);
         boolean textKey = choices.percent(30);
@@ -51,9 +51,18 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
                 .filter(column -> kinds.contains(column.kind()))
                 .filter(column -> reference.isWhole() || !column.text().equals(WHOLE))
                 .toList();
-        RandomTable table = new RandomTable(name, columns, key, indexed, new ArrayList<>());
+        RandomTable table = new RandomTable(number, columns, key, indexed, new ArrayList<>());
         table.fill(choices);
         return table;
+    }
+
+    String name() {
+        return Names.at(number);
+    }
+
+    /** As it stands in FROM, to go by this name. */
+    String as(String alias) {
+        return alias.equals(name()) ? alias : name() + " AS " + alias;
     }
 
     private void fill(Choices choices) {
@@ -103,12 +112,12 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
 
     /** The same table with other rows. */
     RandomTable with(List<List<String>> others) {
-        return new RandomTable(name, columns, key, indexed, others);
+        return new RandomTable(number, columns, key, indexed, others);
     }
 
     /** Whether {@code *} has the declared order, wherever the key stands. The other tables are document tables. */
     boolean isSqlTable() {
-        return name.charAt(name.length() - 1) % 2 == 0;
+        return number % 2 == 0;
     }
 
     /** The definition here. */
@@ -124,10 +133,10 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
         if (!indexed.isEmpty()) {
             String keys =
                     indexed.stream().map(each -> each + role(indexed, each)).collect(Collectors.joining(", "));
-            String projection = name.endsWith("1") ? "KEYS" : "ALL";
+            String projection = number == 1 ? "KEYS" : "ALL";
             elements.add("GLOBAL INDEX " + INDEX + " (" + keys + ") PROJECTION " + projection);
         }
-        return "CREATE TABLE " + name + " (" + String.join(", ", elements) + ")";
+        return "CREATE TABLE " + name() + " (" + String.join(", ", elements) + ")";
     }
 
     private static String type(Atom column, String ofKind) {
@@ -146,7 +155,7 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
             elements.add(column.text() + " " + type(column, reference.type(column.kind())));
         }
         elements.add("PRIMARY KEY (" + String.join(", ", key) + ")");
-        return "CREATE TABLE " + name + " (" + String.join(", ", elements) + ")";
+        return "CREATE TABLE " + name() + " (" + String.join(", ", elements) + ")";
     }
 
     /**
@@ -178,13 +187,14 @@ record RandomTable(String name, List<Atom> columns, List<String> key, List<Strin
     }
 
     private String insert(List<String> names, List<String> values) {
-        return "INSERT INTO " + name + " (" + String.join(", ", names) + ") VALUES (" + String.join(", ", values) + ")";
+        return "INSERT INTO " + name() + " (" + String.join(", ", names) + ") VALUES (" + String.join(", ", values)
+                + ")";
     }
 
     /** The hint that keeps a query from the index, or null if there is none. */
     @Nullable
     String hint() {
-        return indexed.isEmpty() ? null : "NO_INDEX(" + name + ")";
+        return indexed.isEmpty() ? null : "NO_INDEX(" + name() + ")";
     }
 
     /** The columns behind the name of the table in a query, which may be empty. */

@@ -2,30 +2,79 @@ package io.partita.tck.sql.differential;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Statements that write to a table. */
 final class RandomWrite {
-    private static final String SOURCE = "y";
 
     private final Choices choices;
     private final RandomExpression expressions;
     private final RandomPredicate predicates;
     private final RandomTable table;
+    private final RandomQuery queries;
+    private final String target;
+    private final String source;
     private final Scope row;
 
-    RandomWrite(Choices choices, RandomExpression expressions, RandomPredicate predicates, RandomTable table) {
+    RandomWrite(
+            Choices choices,
+            RandomQuery queries,
+            RandomExpression expressions,
+            RandomPredicate predicates,
+            RandomTable table) {
         this.choices = choices;
         this.expressions = expressions;
         this.predicates = predicates;
         this.table = table;
-        this.row = new Scope(table.atoms(table.name()), List.of(), choices.either(1, 0, 2));
+        this.queries = queries;
+        this.target = queries.names().of(table);
+        this.source = queries.alias();
+        this.row = new Scope(table.atoms(target), List.of(), choices.either(1, 0, 2));
     }
 
     String text() {
-        return switch (choices.below(4)) {
-            case 0, 1 -> "UPDATE " + table.name() + " SET " + assignments(row) + where();
-            case 2 -> "DELETE FROM " + table.name() + where();
+        return switch (choices.below(7)) {
+            case 0, 1 -> "UPDATE " + table.as(target) + " SET " + assignments(row) + where();
+            case 2 -> "DELETE FROM " + table.as(target) + where();
+            case 3 -> "DELETE FROM " + table.as(target) + " WHERE " + partners();
+            case 4 -> joined();
             default -> insert();
+        };
+    }
+
+    /** Whether another table has rows that belong to the written one. */
+    private String partners() {
+        RandomTable other = choices.oneOf(queries.tables());
+        return choices.either("", "NOT ") + "EXISTS (SELECT 1 FROM " + other.as(source) + " WHERE "
+                + choices.either(source + ".", "") + choices.either("n", "k", "r") + " = " + target + "."
+                + choices.either("k", "n", "r") + ")";
+    }
+
+    /** A write that joins the table with itself, so that each row has at most one partner. */
+    private String joined() {
+        List<Atom> columns = table.columns().stream()
+                .filter(column -> table.key().contains(column.text()))
+                .toList();
+        List<String> keys = columns.stream().map(this::key).toList();
+        String on = IntStream.range(0, keys.size())
+                .mapToObj(i -> target + "." + columns.get(i).text() + " = " + keys.get(i))
+                .collect(Collectors.joining(" AND "));
+        Scope both = row.over(
+                Stream.concat(row.own().stream(), table.atoms(source).stream()).toList());
+        return switch (choices.below(3)) {
+            case 0 ->
+                "UPDATE " + table.as(target) + " SET " + assignments(both) + " FROM " + table.as(source) + " WHERE "
+                        + on;
+            case 1 ->
+                "DELETE FROM " + table.as(target) + " USING " + table.as(source) + " WHERE " + on + " AND "
+                        + predicates.text(both, 1);
+            default ->
+                "MERGE INTO " + table.as(target) + " USING " + table.as(source) + " ON " + on
+                        + " WHEN MATCHED THEN UPDATE SET " + assignments(both) + " WHEN NOT MATCHED THEN INSERT ("
+                        + columns.stream().map(Atom::text).collect(Collectors.joining(", ")) + ") VALUES ("
+                        + String.join(", ", keys) + ")";
         };
     }
 
@@ -58,7 +107,7 @@ final class RandomWrite {
 
     /** Rows with keys of their own, so that their order doesn't matter. */
     private String insert() {
-        Scope source = new Scope(table.atoms(SOURCE), List.of(), row.subqueries());
+        Scope read = new Scope(table.atoms(source), List.of(), row.subqueries());
         List<String> names = new ArrayList<>();
         List<String> values = new ArrayList<>();
         boolean isByPosition = choices.percent(40);
@@ -67,21 +116,21 @@ final class RandomWrite {
             if (table.key().contains(column.text())) {
                 values.add(key(column));
             } else if (computed.contains(column)) {
-                values.add(expressions.of(column.kind(), source, choices.either(1, 0, 2)));
+                values.add(expressions.of(column.kind(), read, choices.either(1, 0, 2)));
             } else if (isByPosition) {
-                values.add(SOURCE + "." + column.text());
+                values.add(source + "." + column.text());
             } else {
                 continue;
             }
             names.add(column.text());
         }
-        return "INSERT INTO " + table.name() + (isByPosition ? "" : " (" + String.join(", ", names) + ")") + " SELECT "
-                + (isByPosition && choices.percent(20) ? "*" : String.join(", ", values)) + " FROM " + table.name()
-                + " " + SOURCE + (choices.percent(50) ? " WHERE " + predicates.text(source, 1) : "") + conflict();
+        return "INSERT INTO " + table.as(target) + (isByPosition ? "" : " (" + String.join(", ", names) + ")")
+                + " SELECT " + (isByPosition && choices.percent(20) ? "*" : String.join(", ", values)) + " FROM "
+                + table.as(source) + (choices.percent(50) ? " WHERE " + predicates.text(read, 1) : "") + conflict();
     }
 
     private String key(Atom column) {
-        String value = SOURCE + "." + column.text();
+        String value = source + "." + column.text();
         return switch (column.kind()) {
             case NUMBER -> "(" + value + choices.either(" + 3", " + 0", " + 100") + ")";
             case STRING -> "(" + value + choices.either(" || 'z'", " || ''") + ")";

@@ -33,7 +33,7 @@ final class Shrinking {
             while (leaveOut(databases)) {}
         }
         for (int i = 0; i < tables.size(); i++) {
-            if (statement.text().contains(tables.get(i).name())) {
+            if (statement.uses(tables.get(i))) {
                 removeRows(i);
                 removeValues(i);
             }

@@ -88,6 +88,13 @@ class ViewsAfterChangesTest {
                 "SELECT x.item.price FROM (SELECT g AS item FROM goods g) x",
                 "SELECT e.price, o.price AS offered FROM everything e JOIN offers o ON o.id = e.id WHERE cents > 3",
                 "SELECT * FROM offers",
+                "SELECT id FROM goods amount WHERE EXISTS (SELECT 1 FROM sales WHERE amount = amount.cents)",
+                "SELECT n FROM sales price WHERE EXISTS (SELECT 1 FROM goods WHERE price = price.amount AND id = price.id + 1)",
+                "SELECT n FROM sales price WHERE EXISTS (SELECT 1 FROM offers WHERE price = price.id + 2)",
+                "SELECT n FROM sales doc WHERE EXISTS (SELECT 1 FROM goods WHERE doc.price = n)",
+                "SELECT n FROM sales tags WHERE EXISTS (SELECT 1 FROM goods WHERE price = tags.price)",
+                "SELECT n, cents FROM sales cents JOIN goods ON cents = cents.amount",
+                "SELECT id, (WITH own AS (SELECT * FROM sales WHERE amount = amount.cents) SELECT MAX(n) FROM own) AS m FROM goods amount",
             })
     void aViewKeepsItsRowsAndLabels(String query) throws SQLException {
         Databases.execute(connection, SHOP);
@@ -145,7 +152,7 @@ class ViewsAfterChangesTest {
         Choices choices = Choices.of(seed);
         Reference kinds = new H2();
         List<RandomTable> tables = IntStream.range(0, 3)
-                .mapToObj(i -> RandomTable.of("tab" + i, choices, kinds))
+                .mapToObj(i -> RandomTable.of(i, choices, kinds))
                 .toList();
         for (RandomTable table : tables) {
             run(table.ours());
