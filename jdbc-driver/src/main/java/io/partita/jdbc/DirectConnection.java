@@ -2,8 +2,6 @@ package io.partita.jdbc;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyLoad;
-import io.partita.jdbc.error.SqlErrors;
-import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
@@ -130,14 +128,8 @@ public final class DirectConnection implements AutoCloseable {
             throw new QueryException(
                     QueryErrorCode.LIMIT_EXCEEDED,
                     "a transaction has at most " + SessionLimits.SAVEPOINTS + " savepoints; release some");
-        } else if (query.lastPlan() instanceof Plan.AdvisoryLocking advisory
-                && advisory.takesLocks()
-                && connection.url().settings().is(ConnectionProperty.READ_ONLY)
-                && connection.isReadOnly()) {
-            throw SqlErrors.of(
-                    SqlState.READ_ONLY,
-                    "the port is read-only, and an advisory lock is an item that has to be written");
         }
+        connection.requireMayLock(query, true);
         return connection.execute(query, parameters, execution);
     }
 

@@ -25,6 +25,7 @@ import io.partita.planner.QueryEngine;
 import io.partita.planner.TemporaryTables;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.model.catalog.SqlCatalog;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
@@ -223,7 +224,27 @@ final class SessionConnection extends TransactedConnection {
         return limited(() -> new Execution(options, 0, 0, QueryDeadline.after(nanoClock, seconds)).apply(calls));
     }
 
+    /**
+     * Refuses an advisory lock under the property readOnly. As in PostgreSQL, a read-only transaction may take one.
+     *
+     * @param onAnyStore false to allow it on Partita's engine, where its item costs nothing
+     */
+    void requireMayLock(PreparedQuery query, boolean onAnyStore) throws SQLException {
+        Plan plan = query.lastPlan();
+        if ((plan instanceof Plan.Explaining explaining && explaining.analyze() ? explaining.plan() : plan)
+                        instanceof Plan.AdvisoryLocking advisory
+                && advisory.takesLocks()
+                && url.settings().is(ConnectionProperty.READ_ONLY)
+                && isReadOnly()
+                && (onAnyStore || !engine().catalog().isOnPartita())) {
+            throw SqlErrors.of(
+                    SqlState.READ_ONLY,
+                    "the connection is read-only, and an advisory lock is an item that has to be written; take it on a connection without readOnly=true");
+        }
+    }
+
     void requireMayWrite(PreparedQuery query) throws SQLException {
+        requireMayLock(query, false);
         if (url().target() instanceof StoreTarget.Directory directory
                 && directory.readOnly()
                 && StatementKind.of(query).writes()) {
