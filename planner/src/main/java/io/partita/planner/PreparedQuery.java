@@ -169,7 +169,7 @@ public final class PreparedQuery {
     public String explanation(List<@Nullable AttributeValue> parameters) {
         CompiledStatement statement = current();
         Arguments arguments = arguments(statement, parameters, Execution.of(options));
-        Plan plan = suited(statement, arguments, engine.executor());
+        Plan plan = suited(statement, arguments, engine.executor(), true);
         Forecast forecast = Forecast.of(plan, arguments, options, SqlTable::description);
         return PlanExplanation.of(plan, arguments, forecast, null).text();
     }
@@ -340,7 +340,8 @@ public final class PreparedQuery {
         if (variants == null) {
             return run(statement, parameters, arguments, execution, executor);
         }
-        Plan best = execution.apply(() -> suited(statement, arguments, executor));
+        Plan best = execution.apply(
+                () -> suited(statement, arguments, executor, statement.plan() instanceof Plan.Explaining));
         long effects = execution.effects();
         try {
             return run(statement.withPlan(best), parameters, arguments, execution, executor);
@@ -350,6 +351,10 @@ public final class PreparedQuery {
                     || failure.code() == QueryErrorCode.TYPE_MISMATCH;
             if (!mayBeOfPlan || execution.effects() != effects) {
                 throw failure;
+            } else if (failure.code() == QueryErrorCode.SCAN_REFUSED
+                    && execution.apply(variants::dropForbiddenSamples)) {
+                // The refusal names an estimate.
+                return execute(statement, parameters, execution, executor);
             }
             Plan plain = withReturned(variants.plain(text, arguments));
             if (paths(plain, arguments).equals(paths(best, arguments))) {
@@ -379,7 +384,10 @@ public final class PreparedQuery {
     }
 
     /** The plan for the values of an execution. */
-    private Plan suited(CompiledStatement statement, Arguments arguments, PlanExecutor executor) {
+    private Plan suited(CompiledStatement statement, Arguments arguments, PlanExecutor executor, boolean isShown) {
+        if (isShown && statement.variants() != null) {
+            statement.variants().dropForbiddenSamples();
+        }
 
         boolean isStrong = options.consistentReads()
                 || executor.isInTransaction()

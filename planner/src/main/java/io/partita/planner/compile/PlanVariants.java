@@ -118,6 +118,15 @@ public final class PlanVariants {
         mustBePlain = true;
     }
 
+    /** Comes before estimates are shown. Returns whether the user has lost the right to a sample, which later plans then do without. */
+    public boolean dropForbiddenSamples() {
+        boolean isDropped = false;
+        for (SqlTable table : tables) {
+            isDropped |= catalog.statistics().dropIfForbidden(table.name());
+        }
+        return isDropped;
+    }
+
     private Map<String, SampledRows> samples() {
         StatisticsCache statistics = catalog.statistics();
         boolean mayBeLarge = false;

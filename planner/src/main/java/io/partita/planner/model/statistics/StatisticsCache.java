@@ -76,16 +76,28 @@ public final class StatisticsCache {
             return known;
         }
         try {
+            return current(table);
+        } finally {
+            slot.isAsking.set(false);
+        }
+    }
+
+    /** As {@link #of}, for an answer that shows the sample. It always asks the store, because the user may have lost her rights. */
+    public @Nullable SampledRows current(String table) {
+        try {
             return fetch(table, false);
         } catch (StoreException failure) {
             CallLimit.current().check();
             if (failure.code() == ErrorCode.ACCESS_DENIED) {
-                slot.sample.clear();
+                slot(table).sample.clear();
             }
-            return slot.sample.get();
-        } finally {
-            slot.isAsking.set(false);
+            return slot(table).sample.get();
         }
+    }
+
+    /** Drops a sample that the user may no longer see, and returns whether there was one. */
+    public boolean dropIfForbidden(String table) {
+        return slot(table).sample.get() != null && current(table) == null;
     }
 
     /**

@@ -46,7 +46,8 @@ record ColumnStatistics(PgTable table, String column, SampledRows sample, List<A
                             .orElse(0L));
 
     private static Stream<ColumnStatistics> of(PgTable table, SchemaObjects objects) {
-        SampledRows sample = objects.catalog().statistics().of(table.table().name());
+        SampledRows sample =
+                objects.catalog().statistics().current(table.table().name());
         return sample == null || sample.size() == 0
                 ? Stream.empty()
                 : table.columns().stream()
