@@ -14,6 +14,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.KeySchema;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 /** A sequence of batches of rows in a table of its own. A batch is cut into items, which are numbered from 0. For one thread. */
 public final class RowLog {
 
-    public static final KeySchema KEY = new KeySchema(new KeySchema.KeyAttribute("position", AttributeType.N), null);
+    public static final KeySchema KEY =
+            new KeySchema(new KeySchema.KeyAttribute(WorkTable.POSITION, AttributeType.N), null);
 
     private static final int PIECE_BYTES = 256 << 10;
     private static final String BYTES = "bytes";

@@ -1,15 +1,19 @@
 package io.partita.planner.execute.inspect;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.execute.query.ListedRows;
 import io.partita.planner.execute.query.RowCursor;
+import io.partita.planner.execute.write.bulk.JobState;
 import io.partita.planner.execute.write.bulk.JobState.Part;
 import io.partita.planner.execute.write.bulk.JobTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of SHOW JOBS and SHOW JOB. */
@@ -21,7 +25,7 @@ final class JobRows {
     static RowCursor jobs(ItemStore store) {
         List<List<@Nullable AttributeValue>> rows = new ArrayList<>();
         for (JobTable job : JobTable.all(store)) {
-            job.state()
+            visibleState(job)
                     .ifPresent(state -> rows.add(ShownRows.row(
                             job.job(),
                             state.text(Part.TABLE),
@@ -45,6 +49,17 @@ final class JobRows {
                         ShownRows.text("started_at"),
                         ShownRows.text("sql_text")),
                 rows);
+    }
+
+    private static Optional<JobState> visibleState(JobTable job) {
+        try {
+            return job.state();
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     static RowCursor conflicts(String name, ItemStore store) {

@@ -143,7 +143,16 @@ public record TableSchema(
 
     /** The attributes that no write may store, because columns are about to get their names. */
     public List<String> reserved() {
-        return ofChange(RESERVED) instanceof AttributeValue.ListValue names
+        return namesOfChange(RESERVED);
+    }
+
+    /** The attributes that such a change removes. In a journal, these are the tables that its commit may mark. */
+    public List<String> removed() {
+        return namesOfChange("removed");
+    }
+
+    private List<String> namesOfChange(String member) {
+        return ofChange(member) instanceof AttributeValue.ListValue names
                 ? names.elements().stream()
                         .flatMap(name -> name instanceof AttributeValue.StringValue text
                                 ? Stream.of(text.value())

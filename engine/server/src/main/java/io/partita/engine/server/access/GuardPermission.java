@@ -78,8 +78,26 @@ record GuardPermission(
         String guards = guardsOf(access.resource());
         if (guards == null || own.denies(access)) {
             systemItems.check(access, own);
-            return;
+        } else {
+            checkGuards(access, guards);
         }
+        if (!workTables().permit(access)) {
+            throw deniedWork(access.action().text(), access.resource());
+        }
+    }
+
+    private WorkTableRights workTables() {
+        return new WorkTableRights(own, store, resources);
+    }
+
+    private static ServiceException deniedWork(String action, String resource) {
+        return new ServiceException(
+                ErrorType.ACCESS_DENIED,
+                "The user is not authorized to perform: " + action + " on resource: " + resource
+                        + " because a job, journal or copy also needs the rights on the tables whose rows it holds");
+    }
+
+    private void checkGuards(Access access, String guards) {
         List<TableDefinition> tables = owners.of(guards);
         if (tables.isEmpty()) {
             checkOrphan(access, guards);
@@ -227,6 +245,9 @@ record GuardPermission(
 
     @Override
     public Grant grant(Access access) {
+        if (!workTables().permit(access)) {
+            return Grant.NO_ITEMS;
+        }
         return guardsOf(access.resource()) == null && !own.hidesTemporary(access.resource())
                 ? own.grant(access)
                 : Permission.super.grant(access);
@@ -243,6 +264,9 @@ record GuardPermission(
         String guards = guardsOf(oldResource);
         if (guards != null) {
             check(Access.of(SCAN, resources.table(guards)));
+        }
+        if (!workTables().permitRenaming(oldResource, newResource)) {
+            throw deniedWork("this renaming", oldResource);
         }
         own.checkRenaming(oldResource, newResource);
     }

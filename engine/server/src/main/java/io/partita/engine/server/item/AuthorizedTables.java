@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
@@ -109,8 +110,8 @@ final class AuthorizedTables {
 
     private @Nullable TableDefinition definition(Call call, String table) {
         TableDefinition known = store.knownDefinition(table);
-        // The rights on guards may have to be read.
-        if (known != null && (call.mayWait() || !GuardOwners.isGuardTable(table))) {
+        // The rights on guards and work tables may have to be read.
+        if (known != null && (call.mayWait() || (!GuardOwners.isGuardTable(table) && WorkTable.named(table) == null))) {
             return known;
         } else if (!call.mayWait()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The table has to be looked for");

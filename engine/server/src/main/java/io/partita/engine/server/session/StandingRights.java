@@ -2,6 +2,7 @@ package io.partita.engine.server.session;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.Permissions;
@@ -49,11 +50,11 @@ final class StandingRights {
         return true;
     }
 
-    /** The grounds of a decision that is about to be made, or null if it cannot be kept. */
+    /** The grounds of a decision that is about to be made, or null if it cannot be kept, as for a table with the rows of others. */
     @Nullable
     Grounds grounds(String table, @Nullable Permissions user) {
         TableDefinition definition = store.knownDefinition(table);
-        if (definition == null) {
+        if (definition == null || WorkTable.named(table) != null) {
             return null;
         } else if (!GuardOwners.isGuardTable(table)) {
             return new Grounds(user, List.of(definition));

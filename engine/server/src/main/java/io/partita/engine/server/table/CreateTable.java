@@ -14,6 +14,7 @@ import static io.partita.engine.server.table.TableMembers.TAGS;
 import static io.partita.engine.server.table.TableMembers.THROUGHPUT;
 
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.TableDefinition;
@@ -26,6 +27,7 @@ import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.policy.Grant;
+import io.partita.engine.server.policy.Permissions;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
 import io.partita.engine.server.wire.Shapes;
@@ -98,7 +100,13 @@ final class CreateTable implements Operation {
             definition = definition.withSettings(
                     definition.settings().withPolicies(Map.of(ResourcePolicy.OF_TABLE, new ResourcePolicy(policy, 1))));
         }
-        return writer.answer("TableDescription", states.create(definition));
+        Permissions user = call.permission().ofUser();
+        return writer.answer(
+                "TableDescription",
+                states.create(
+                        user == null
+                                ? definition
+                                : WorkTable.createdBy(user.principal().userName(), definition)));
     }
 
     /** A user who may write the table of locks, or another table of its prefix, may create it, exactly as the driver defines it. */

@@ -1,10 +1,14 @@
 package io.partita.engine.server.table;
 
 import io.partita.engine.api.system.TemporarySchema;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.policy.Access;
+import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.wire.Constraint;
 import io.partita.engine.server.wire.Member;
 import io.partita.engine.server.wire.Parameters;
@@ -12,6 +16,7 @@ import io.partita.engine.server.wire.Shapes;
 import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Names the tables, a page at a time. */
 final class ListTables implements Operation {
@@ -37,6 +42,16 @@ final class ListTables implements Operation {
         return "ListTables";
     }
 
+    /** SHOW JOBS of release 0.5.0 fails if it is given a job that it may not read. DROP DATABASE needs all that it may drop. */
+    private boolean isHidden(String table, Permission permission) {
+        WorkTable work = WorkTable.named(table);
+        return permission.hidesTemporary(table)
+                || (work != null
+                        && work.kind() == WorkTable.Kind.JOB
+                        && Stream.of(Action.GET_ITEM, Action.DELETE_TABLE)
+                                .noneMatch(action -> permission.allows(Access.of(action, resources.table(table)))));
+    }
+
     @Override
     public Answer answer(Call call) throws IOException {
         Parameters request = call.read(REQUEST);
@@ -45,7 +60,7 @@ final class ListTables implements Operation {
         List<String> rest = states.list().stream()
                 .filter(name -> name.compareTo(start) > 0)
                 .filter(name ->
-                        call.isOfDriver() ? !call.permission().hidesTemporary(name) : TemporarySchema.in(name) == null)
+                        call.isOfDriver() ? !isHidden(name, call.permission()) : TemporarySchema.in(name) == null)
                 .toList();
         int count = (int) Math.min(rest.size(), request.get(LIMIT, MAX_NAMES));
         return json -> {
