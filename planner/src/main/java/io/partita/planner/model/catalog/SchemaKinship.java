@@ -5,6 +5,7 @@ import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.constraint.TableRules;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,17 +16,22 @@ import java.util.stream.Collectors;
 /** Decides whether the writes that were planned for one schema of a table are right for a later one. */
 public final class SchemaKinship {
 
-    /** Counts the changes that have given columns other values, after which the schema may look as before. */
+    /** Rises with each change that has given columns other values, after which the schema may look as before. */
     private static final String REWRITES = "partita.rewrites";
 
     private SchemaKinship() {}
 
     /** Returns a definition that is akin to no earlier one of its table. */
-    public static TableDefinition severed(TableDefinition table) {
+    public static TableDefinition severed(TableDefinition table, Instant now) {
         Map<String, String> options = new HashMap<>(table.schema().options());
-        String count = options.getOrDefault(REWRITES, "");
-        options.put(REWRITES, Long.toString(count.matches("[0-9]{1,18}") ? Long.parseLong(count) + 1 : 1));
+        options.put(REWRITES, Long.toString(Math.max(lastRewrite(table) + 1, now.toEpochMilli())));
         return table.withSchema(table.schema().withOptions(options));
+    }
+
+    /** When columns last got other values, in milliseconds, or 0. Release 0.5.0 only adds 1 for each such change. */
+    public static long lastRewrite(TableDefinition table) {
+        String mark = table.tags().getOrDefault(REWRITES, "");
+        return mark.matches("[0-9]{1,18}") ? Long.parseLong(mark) : 0;
     }
 
     /** Whether writes that were planned for one description of a table are right for another. */

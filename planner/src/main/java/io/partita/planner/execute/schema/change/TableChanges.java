@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
+import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaAttempts;
@@ -190,15 +191,14 @@ public final class TableChanges {
     public void change(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
         SqlTable before = plan.before();
         RowRewrite rows = plan.rows();
+        TableDefinition marked = rows.altered().isEmpty()
+                ? planned
+                : SchemaKinship.severed(planned, context.clock().instant());
         TableDefinition after = AlteredColumns.record(
                 before,
                 context.catalog().isOnCurrentEngine()
-                        ? FilledColumns.record(
-                                before.definition(),
-                                rows.altered().isEmpty() ? planned : SchemaKinship.severed(planned),
-                                plan.keptColumns(),
-                                rows::fills)
-                        : planned,
+                        ? FilledColumns.record(before.definition(), marked, plan.keptColumns(), rows::fills)
+                        : ColumnTags.fit(marked.columns(), marked.tags()) ? marked : planned,
                 rows.altered());
         if (new OnlineRenaming(settling, plan, after).tryRun(whenHeld)) {
             return;

@@ -21,11 +21,13 @@ import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.StoredItems;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.RowDefaults;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.WritePlan;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.Iterator;
@@ -43,13 +45,27 @@ final class ChangeBatch {
     /** An expression of DynamoDB has at most 4 KB. */
     private static final int MOST_COMPARED = 100;
 
+    private static final WritePlan.ItemKey ANY_KEY = new WritePlan.ItemKey(new Scalar.Missing(), null);
+    private static final Set<ErrorCode> REFUSALS = Set.of(
+            ErrorCode.ACCESS_DENIED,
+            ErrorCode.CONDITIONAL_CHECK_FAILED,
+            ErrorCode.THROTTLED,
+            ErrorCode.STORAGE_FULL,
+            ErrorCode.TRANSACTION_CONFLICT);
+
     private final SqlTable table;
     private final BulkTarget target;
     private final StoredItems stored;
     private final Map<Integer, String> conflicts = new TreeMap<>();
+    private final BitSet inDoubt;
     private int foundDone;
 
-    ChangeBatch(SqlTable table, BulkTarget target) {
+    /**
+     * @param inDoubt the places that an earlier run may have written, so that an item with the new values is no conflict. The batch adds those that it
+     *     may have written itself, also when it fails
+     */
+    ChangeBatch(SqlTable table, BulkTarget target, BitSet inDoubt) {
+        this.inDoubt = inDoubt;
         this.table = table;
         this.target = target;
         this.stored = new StoredItems(target.context().store());
@@ -68,26 +84,29 @@ final class ChangeBatch {
     /**
      * Writes the changes, which are given by their places.
      *
-     * @param mayBeDone whether an earlier run may have written some, so that an item with the new values is no conflict
+     * @param checksRows whether the rules of the table may differ from those under which the changes were computed
      * @throws QueryException if a write has failed for another reason than its item; others may have succeeded
      */
-    void write(Map<Integer, ItemChange> changes, boolean mayBeDone) {
-
-        Predicate<ItemChange> isReadFirst = change -> mayBeDone || exceedsCondition(change);
+    void write(Map<Integer, ItemChange> changes, boolean checksRows) {
+        Predicate<Integer> isReadFirst = place -> inDoubt.get(place) || exceedsCondition(changes.get(place));
         stored.fetch(
                 table.name(),
                 table.definition().key(),
-                changes.values().stream()
+                changes.keySet().stream()
                         .filter(isReadFirst)
+                        .map(changes::get)
                         .map(this::key)
                         .distinct()
                         .toList());
         Map<ItemChange.Kind, Map<Integer, ItemChange>> open = new EnumMap<>(ItemChange.Kind.class);
         changes.forEach((place, change) -> {
-            String obstacle = isReadFirst.test(change) ? obstacle(change, current(change)) : null;
-            if (obstacle == null) {
+            String obstacle = isReadFirst.test(place) ? obstacle(change, current(change)) : null;
+            String violation = obstacle == null && checksRows ? violation(change) : null;
+            if (violation != null) {
+                conflicts.put(place, violation);
+            } else if (obstacle == null) {
                 open.computeIfAbsent(change.kind(), kind -> new TreeMap<>()).put(place, change);
-            } else if (mayBeDone && obstacle(change.reversed(), current(change.reversed())) == null) {
+            } else if (inDoubt.get(place) && obstacle(change.reversed(), current(change.reversed())) == null) {
                 foundDone++;
             } else {
                 conflicts.put(place, obstacle);
@@ -95,6 +114,15 @@ final class ChangeBatch {
         });
         target.payForReads(stored);
         open.values().forEach(this::send);
+    }
+
+    private @Nullable String violation(ItemChange change) {
+        try {
+            new JobShape(table).check(change, target.context().arguments());
+            return null;
+        } catch (QueryException failure) {
+            return reason(failure);
+        }
     }
 
     /** Tests whether a conflict can escape the condition. No condition sees an added attribute, which a delete would lose. */
@@ -127,7 +155,7 @@ final class ChangeBatch {
     }
 
     private void send(Map<Integer, ItemChange> changes) {
-        Iterator<WriteOutcome> outcomes = attempt(changes.values()).iterator();
+        Iterator<WriteOutcome> outcomes = attemptInDoubt(changes).iterator();
         changes.forEach((place, change) -> {
             WriteOutcome outcome = outcomes.next();
             String conflict = outcome instanceof WriteOutcome.Failed failed
@@ -137,6 +165,28 @@ final class ChangeBatch {
                 conflicts.put(place, conflict);
             }
         });
+    }
+
+    /** A change is in doubt from before it is sent until the store has refused it. */
+    private List<WriteOutcome> attemptInDoubt(Map<Integer, ItemChange> changes) {
+        BitSet earlier = (BitSet) inDoubt.clone();
+        changes.keySet().forEach(inDoubt::set);
+        List<WriteOutcome> outcomes = attempt(changes.values());
+        Iterator<WriteOutcome> each = outcomes.iterator();
+        for (int place : changes.keySet()) {
+            if (each.next() instanceof WriteOutcome.Failed failed && isRefusal(failed.failure())) {
+                inDoubt.set(place, earlier.get(place));
+            }
+        }
+        return outcomes;
+    }
+
+    /** The code of an outcome does not settle this, because it may only carry a time-out or a commit with an unknown outcome. */
+    private static boolean isRefusal(StoreException outcome) {
+        QueryException failure = QueryException.of(outcome);
+        return failure.isOfRow()
+                || OutdatedPlans.isRefusal(failure)
+                || (failure.getCause() instanceof StoreException cause && REFUSALS.contains(cause.code()));
     }
 
     /** Restores an item that another writer has changed between its read and its write, and returns that conflict. */
@@ -162,18 +212,28 @@ final class ChangeBatch {
         if (refusal.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
             return Objects.requireNonNullElse(obstacle(change, refusal.item()), "changed meanwhile");
         }
-        QueryException failure = QueryException.of(refusal);
+        return reason(QueryException.of(refusal));
+    }
+
+    private static String reason(QueryException failure) {
         if (!failure.isOfRow() || OutdatedPlans.isRefusal(failure)) {
             throw failure;
         }
         return failure.code().sqlState() + ": " + failure.getMessage();
     }
 
+    /** The enforced foreign keys that refer to a table. */
+    static List<TableConstraint.ForeignKey> referringKeys(SqlTable table, BulkTarget target) {
+        return target.rules()
+                .apply(new WritePlan.Delete(table, ANY_KEY, null, false, null))
+                .referringKeys();
+    }
+
     /** A plan that is never executed. It tells the constraints what kind of write comes, and to which attributes. */
     private WritePlan plan(ItemChange.Kind kind, Collection<ItemChange> changes) {
-        WritePlan.ItemKey any = new WritePlan.ItemKey(new Scalar.Missing(), null);
+
         return switch (kind) {
-            case DELETE -> new WritePlan.Delete(table, any, null, false, null);
+            case DELETE -> new WritePlan.Delete(table, ANY_KEY, null, false, null);
             case INSERT ->
                 new WritePlan.Put(
                         table,
@@ -187,7 +247,7 @@ final class ChangeBatch {
             case UPDATE ->
                 new WritePlan.Update(
                         table,
-                        any,
+                        ANY_KEY,
                         changes.stream()
                                 .flatMap(this::assigned)
                                 .distinct()

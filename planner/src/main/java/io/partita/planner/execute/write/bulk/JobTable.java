@@ -16,6 +16,7 @@ import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.execute.write.WriteKeys;
@@ -66,6 +67,12 @@ public record JobTable(String job, ItemStore store) {
         return new JobState(RowLog.KEY.itemOf(RowLog.key(0)))
                 .with(Part.FORMAT, JobState.VERSION)
                 .in(Phase.PREPARING);
+    }
+
+    /** Whether a server has recorded another user as its creator. */
+    boolean isOfOtherUser() {
+        String creator = WorkTable.creator(store.describeTable(name()).definition());
+        return creator != null && !creator.equals(store.rights(null).user());
     }
 
     public void drop(boolean ifExists) {
@@ -153,9 +160,9 @@ public record JobTable(String job, ItemStore store) {
         return -2 * batch - (isOfUndo ? 1 : 0);
     }
 
-    /** The conflicts that the job met when it wrote a batch. */
-    Stream<Conflict> conflicts(long batch) {
-        return item(position(batch, false)).stream().flatMap(JobTable::conflictsIn);
+    /** The conflicts that the job or its undo has left in a batch. */
+    Stream<Conflict> conflicts(long batch, boolean isOfUndo) {
+        return item(position(batch, isOfUndo)).stream().flatMap(JobTable::conflictsIn);
     }
 
     /** All conflicts. The stream reads only as far as its caller does. */

@@ -1,7 +1,6 @@
 package io.partita.planner.execute.write.bulk;
 
 import com.google.common.collect.Lists;
-import io.partita.engine.api.digest.Digests;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.parser.syntax.ConstraintClause;
@@ -19,22 +18,24 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ValueJson;
-import java.nio.charset.StandardCharsets;
+import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /**
  * One run of a job or of its undo. A job first stores all its changes, and then writes them batch by batch. The state moves on after each batch,
  * so a stop leaves one batch in doubt, whose items the next run compares with their old and new values. For one thread.
  */
 public final class JobWriter {
-    private static final int BATCH_CHANGES = 500;
+
     private static final int SHOWN_CHARACTERS = 2_000;
 
     /** Each run prepares in positions of its own, because an earlier one may still be alive. */
@@ -46,6 +47,9 @@ public final class JobWriter {
     private final RowLog log;
     private JobState state;
 
+    /** The places in the next batch that may have been written. */
+    private BitSet inDoubt = new BitSet();
+
     public JobWriter(String job, BulkTarget target) {
         this.target = target;
         this.execution = target.context().execution();
@@ -56,7 +60,7 @@ public final class JobWriter {
     /** Starts or continues the job of a statement, and returns how many items this run has finished. */
     public long run(Plan.BulkWriting plan) {
         requireReversible(plan.writing().write());
-        String signature = digest(plan.statement()
+        String signature = JobShape.digest(plan.statement()
                 + target.context().arguments().values().stream()
                         .map(value -> value == null ? "" : value.type() + ValueJson.of(value))
                         .toList());
@@ -67,16 +71,31 @@ public final class JobWriter {
                     QueryErrorCode.DUPLICATE_OBJECT,
                     "the job " + stored.job()
                             + " belongs to another statement or other parameters; repeat the one that SHOW JOBS shows, or choose another name");
-        } else if (state.phase().compareTo(Phase.UNDOING) >= 0) {
+        } else if (isUndo()) {
             throw wrongState("was undone; drop it, or choose another name");
         } else if (state.phase() == Phase.DONE) {
             return nothingLeft();
         }
-        takeOver(plan.rate(), isResumed ? state : described(plan).with(Part.SIGNATURE, signature));
-        if (!isResumed) {
+        if (isResumed) {
+            inDoubt = state.placesInDoubt();
+            takeOver(plan.rate(), state);
+        } else {
+            JobState next = described(plan).with(Part.SIGNATURE, signature);
+            startAfreshIfForeign(next);
+            takeOver(plan.rate(), next);
             prepare(plan.writing().write());
         }
         return writeAll(isResumed);
+    }
+
+    /** A server opens a job to the users of its table and to its creator, so a name that is used again must not mix their values. */
+    private void startAfreshIfForeign(JobState next) {
+        boolean isOfOtherTable =
+                state.number(Part.RUN) > 0 && !state.text(Part.TABLE).equals(next.text(Part.TABLE));
+        if (target.catalog().isOnCurrentEngine() && (isOfOtherTable || stored.isOfOtherUser())) {
+            stored.drop(true);
+            state = stored.create();
+        }
     }
 
     /** Starts or continues the undo, and returns how many items this run has restored. */
@@ -85,34 +104,131 @@ public final class JobWriter {
         if (state.phase() == Phase.PREPARING) {
             throw wrongState("has changed nothing; drop it");
         } else if (state.phase() == Phase.UNDONE) {
-            return nothingLeft();
+            return retryConflicts(rate);
         }
-        SqlTable unused = table();
         boolean isResumed = state.phase() == Phase.UNDOING;
         long reached = state.number(Part.NEXT);
-        takeOver(
-                rate,
-                isResumed
-                        ? state
-                        : state.in(Phase.UNDOING)
-                                .with(Part.UNFINISHED, reached)
-                                .with(Part.END, Math.min(reached + 1, state.number(Part.END)))
-                                .with(Part.NEXT, state.number(Part.FIRST)));
+        JobState next = isResumed
+                ? state
+                : state.in(Phase.UNDOING)
+                        .with(Part.UNFINISHED, reached)
+                        .with(Part.UNFINISHED_PLACES, state.placesInDoubt())
+                        .with(Part.END, Math.min(reached + 1, state.number(Part.END)))
+                        .with(Part.NEXT, state.number(Part.FIRST));
+        requireNoCascade(currentTable(), action -> {
+            for (long position = next.number(Part.NEXT); position < next.number(Part.END); ) {
+                Batch batch = read(position, next);
+                batch.changes().values().forEach(action);
+                position = batch.end();
+            }
+        });
+        inDoubt = isResumed ? JobState.allPlaces() : new BitSet();
+        takeOver(rate, next);
         return writeAll(isResumed);
+    }
+
+    /** The phase stays, because a client that continues an undo would write the other items a second time. */
+    private long retryConflicts(double rate) {
+        List<Long> positions = state.number(Part.CONFLICTS) == 0
+                ? List.of()
+                : positions()
+                        .filter(position ->
+                                stored.conflicts(position, true).findAny().isPresent())
+                        .boxed()
+                        .toList();
+        if (positions.isEmpty()) {
+            recountConflicts();
+            return nothingLeft();
+        }
+        SqlTable table = currentTable();
+        requireNoCascade(
+                table,
+                action -> positions.forEach(
+                        position -> leftByUndo(position).values().forEach(action)));
+        takeOver(rate, state);
+        long before = state.number(Part.UNDONE);
+        try {
+            for (long position : positions) {
+                Map<Integer, ItemChange> changes = leftByUndo(position);
+                inDoubt = JobState.allPlaces();
+                ChangeBatch batch = write(table, position, changes, true);
+                save(state.plus(Part.UNDONE, changes.size() - batch.conflicts().size() - batch.foundDone()));
+            }
+            recountConflicts();
+        } catch (QueryException | StoreException failure) {
+            throw stopped(
+                    QueryException.ofEither(failure), "may have conflicts left; the same statement tries them again");
+        } finally {
+            target.catalog().wrote(table.name(), state.number(Part.UNDONE) - before);
+        }
+        warnOfConflicts();
+        return state.number(Part.UNDONE) - before;
+    }
+
+    private LongStream positions() {
+        return LongStream.range(state.number(Part.FIRST), state.number(Part.END));
+    }
+
+    /** The count follows the lists, so that a stop between the two writes does not falsify it for good. */
+    private void recountConflicts() {
+        long count = state.number(Part.CONFLICTS) == 0
+                ? 0
+                : positions()
+                        .map(position -> stored.conflicts(position, false).count()
+                                + stored.conflicts(position, true).count())
+                        .sum();
+        if (count != state.number(Part.CONFLICTS)) {
+            save(state.with(Part.CONFLICTS, count));
+        }
+    }
+
+    private Map<Integer, ItemChange> leftByUndo(long position) {
+        Map<Integer, ItemChange> changes = read(position, state).changes();
+        changes.keySet()
+                .retainAll(stored.conflicts(position, true)
+                        .map(JobTable.Conflict::place)
+                        .collect(Collectors.toSet()));
+        return changes;
+    }
+
+    /** A foreign key may be younger than the job. The changes of the undo are read only if one could cascade. */
+    private void requireNoCascade(SqlTable table, Consumer<Consumer<ItemChange>> changes) {
+        List<TableConstraint.ForeignKey> keys = ChangeBatch.referringKeys(table, target);
+        if (keys.stream().noneMatch(key -> cascades(key, true, key.referenced()))) {
+            return;
+        }
+        changes.accept(change -> {
+            for (TableConstraint.ForeignKey key : keys) {
+                if (cascades(
+                        key,
+                        change.after() == null,
+                        change.kind() == ItemChange.Kind.UPDATE ? change.changed() : List.of())) {
+                    throw new QueryException(
+                            QueryErrorCode.NOT_SUPPORTED,
+                            "the undo of the job " + stored.job()
+                                    + " could change other rows through the foreign key \"" + key.name()
+                                    + "\"; replace that constraint by one with NO ACTION first");
+                }
+            }
+        });
     }
 
     /** A job keeps the values of one table only. */
     private void requireReversible(WritePlan write) {
         boolean onlyUpdates = !write.assigned().isEmpty() && !write.inserts() && !(write instanceof WritePlan.Steps);
         for (TableConstraint.ForeignKey key : target.rules().apply(write).referringKeys()) {
-            if ((!onlyUpdates && changesChildren(key.onDelete()))
-                    || (changesChildren(key.onUpdate()) && !Collections.disjoint(key.referenced(), write.assigned()))) {
+            if (cascades(key, !onlyUpdates, write.assigned())) {
                 throw new QueryException(
                         QueryErrorCode.NOT_SUPPORTED,
                         "a job could not take back what the foreign key \"" + key.name()
                                 + "\" does to other rows; use RATE without JOB");
             }
         }
+    }
+
+    private static boolean cascades(TableConstraint.ForeignKey key, boolean deletes, Collection<String> assigned) {
+        return (deletes && changesChildren(key.onDelete()))
+                || (changesChildren(key.onUpdate()) && !Collections.disjoint(key.referenced(), assigned));
     }
 
     private static boolean changesChildren(ConstraintClause.Action action) {
@@ -122,8 +238,9 @@ public final class JobWriter {
     private JobState described(Plan.BulkWriting plan) {
         SqlTable table = plan.writing().write().table();
         String text = plan.statement();
-        return state.with(Part.TABLE, table.name())
-                .with(Part.SHAPE, shape(table))
+        return new JobShape(table)
+                .recordIn(state)
+                .with(Part.TABLE, table.name())
                 .with(Part.STARTED, target.context().arguments().now().toString())
                 .with(
                         Part.STATEMENT,
@@ -154,7 +271,7 @@ public final class JobWriter {
 
     private void store(List<ItemChange> changes, SqlTable table) {
         for (List<ItemChange> batch : Lists.partition(
-                changes.stream().filter(change -> !change.changed().isEmpty()).toList(), BATCH_CHANGES)) {
+                changes.stream().filter(change -> !change.changed().isEmpty()).toList(), JobState.BATCH_CHANGES)) {
             long end = log.write(
                     state.number(Part.END),
                     batch.stream()
@@ -167,10 +284,9 @@ public final class JobWriter {
     private long writeAll(boolean isResumed) {
         Part count = isUndo() ? Part.UNDONE : Part.WRITTEN;
         long before = state.number(count);
-        SqlTable table = table();
         try {
+            SqlTable table = table();
             for (boolean isInDoubt = isResumed; state.number(Part.NEXT) < state.number(Part.END); isInDoubt = false) {
-                execution.checkRunning();
                 writeNext(table, isInDoubt);
                 execution.report(new Execution.Progress(
                         isUndo() ? "items restored" : "items written",
@@ -179,34 +295,81 @@ public final class JobWriter {
             }
             save(state.in(isUndo() ? Phase.UNDONE : Phase.DONE));
         } catch (QueryException | StoreException failure) {
+            recordDoubt();
             throw stopped(
                     QueryException.ofEither(failure),
                     "has finished at least " + state.number(count) + " of " + state.number(Part.ITEMS)
                             + " items; the same statement continues it");
         } finally {
-            target.catalog().wrote(table.name(), state.number(count) - before);
+            target.catalog().wrote(state.text(Part.TABLE), state.number(count) - before);
         }
         warnOfConflicts();
         return state.number(count) - before;
     }
 
-    private boolean isUndo() {
-        return state.phase() == Phase.UNDOING;
+    /** Without this record, a later run would take the same change by another writer for that of the job. */
+    private void recordDoubt() {
+        if (isUndo()) {
+            return;
+        }
+        long run = state.number(Part.RUN);
+        WriteRequest head = stored.put(
+                state.with(Part.FAILED_RUN, run)
+                        .with(Part.FAILED_PLACES, inDoubt)
+                        .item(),
+                run);
+        try {
+            stored.store().write(head);
+        } catch (QueryException | StoreException unrecorded) {
+            // The whole batch stays in doubt, as after a stop.
+        }
     }
 
-    private void writeNext(SqlTable table, boolean isInDoubt) {
-        long position = state.number(Part.NEXT);
+    private boolean isUndo() {
+        return state.isUndo();
+    }
+
+    /** The changes of a batch by their places, and the position of the next batch. */
+    private record Batch(Map<Integer, ItemChange> changes, long end) {}
+
+    /** For an undo, the changes are reversed, and lack those that the job has not written. */
+    private Batch read(long position, JobState job) {
+        execution.checkRunning();
         Map<Integer, ItemChange> changes = new TreeMap<>();
-        long next = log.read(
+        long end = log.read(
                 position,
                 images -> ItemChange.of(images)
-                        .forEach(change -> changes.put(changes.size(), isUndo() ? change.reversed() : change)));
-        if (isUndo()) {
-            stored.conflicts(position).forEach(unwritten -> changes.remove(unwritten.place()));
+                        .forEach(change -> changes.put(changes.size(), job.isUndo() ? change.reversed() : change)));
+        if (job.isUndo()) {
+            stored.conflicts(position, false).forEach(unwritten -> changes.remove(unwritten.place()));
+            if (position == job.number(Part.UNFINISHED)) {
+                BitSet reached = job.places(Part.UNFINISHED_PLACES);
+                changes.keySet().removeIf(place -> !reached.get(place));
+            }
         }
+        return new Batch(changes, end);
+    }
+
+    private void writeNext(SqlTable table, boolean isRepeated) {
+        long position = state.number(Part.NEXT);
+        Batch next = read(position, state);
         boolean wasUnfinished = isUndo() && position == state.number(Part.UNFINISHED);
-        ChangeBatch batch = new ChangeBatch(table, target);
-        batch.write(changes, isInDoubt || wasUnfinished);
+        if (wasUnfinished) {
+            inDoubt = JobState.allPlaces();
+        }
+        ChangeBatch batch = write(table, position, next.changes(), isRepeated);
+        int conflicts = batch.conflicts().size();
+        int finished = next.changes().size() - conflicts - (wasUnfinished ? batch.foundDone() : 0);
+        save(state.with(Part.NEXT, next.end())
+                .plus(isUndo() ? Part.UNDONE : Part.WRITTEN, finished)
+                .plus(Part.CONFLICTS, conflicts));
+        inDoubt = new BitSet();
+    }
+
+    /** Writes changes of a batch, and stores their conflicts. For a repeated batch, they replace those of the earlier run. */
+    private ChangeBatch write(SqlTable table, long position, Map<Integer, ItemChange> changes, boolean isRepeated) {
+        ChangeBatch batch = new ChangeBatch(table, target, inDoubt);
+        batch.write(changes, !JobShape.isComplete(state));
         List<JobTable.Conflict> conflicts = batch.conflicts().entrySet().stream()
                 .map(each -> new JobTable.Conflict(
                         isUndo(),
@@ -214,37 +377,29 @@ public final class JobWriter {
                         WriteKeys.ofRow(table, changes.get(each.getKey()).row()),
                         each.getValue()))
                 .toList();
-        if (isInDoubt || !conflicts.isEmpty()) {
+        if (isRepeated || !conflicts.isEmpty()) {
             send(stored.put(
                     JobTable.itemOf(position, isUndo(), state.number(Part.RUN), conflicts), state.number(Part.RUN)));
         }
-        int finished = changes.size() - conflicts.size() - (wasUnfinished ? batch.foundDone() : 0);
-        save(state.with(Part.NEXT, next)
-                .plus(isUndo() ? Part.UNDONE : Part.WRITTEN, finished)
-                .plus(Part.CONFLICTS, conflicts.size()));
+        return batch;
+    }
+
+    /** An undo has no plan that a change by another client could outdate, so it does not believe the cached definitions. */
+    private SqlTable currentTable() {
+        target.catalog().invalidate(state.text(Part.TABLE));
+        SqlTable table = table();
+        table.rules().referrers().forEach(target.catalog()::invalidate);
+        return table;
     }
 
     private SqlTable table() {
         SqlTable table = target.catalog()
                 .settled(target.catalog().table(state.text(Part.TABLE)), TableIntent.WRITE, execution.options());
-        if (!shape(table).equals(state.text(Part.SHAPE))) {
+        if (!new JobShape(table).fits(state)) {
             throw wrongState("cannot write \"" + table.name()
                     + "\", because the table was replaced, or its columns or checks have changed");
         }
         return table;
-    }
-
-    /** A new index changes nothing that the stored values depend on. */
-    private static String shape(SqlTable table) {
-        return digest(table.description().created().getEpochSecond() + " "
-                + table.definition().columns().stream()
-                        .map(column -> column.name() + " " + column.typeName() + " " + table.requires(column.name()))
-                        .toList()
-                + new TreeSet<>(table.rowRules().checks().keySet()));
-    }
-
-    private static String digest(String text) {
-        return HexFormat.of().formatHex(Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private void save(JobState next) {

@@ -76,10 +76,15 @@ final class Installation implements AutoCloseable {
         (release.isEmpty() ? server : server.of(ReleasedJar.of(release)))
                 .start("-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError")
                 .awaitReady();
-        sdk = DynamoDbClient.builder()
+        sdk = sdkOf("admin");
+    }
+
+    /** Returns a new client, which the caller closes. */
+    DynamoDbClient sdkOf(String user) {
+        return DynamoDbClient.builder()
                 .endpointOverride(URI.create("http://127.0.0.1:" + port))
                 .region(Region.US_EAST_1)
-                .credentialsProvider(StaticCredentialsProvider.create(keys.get("admin")))
+                .credentialsProvider(StaticCredentialsProvider.create(keys.get(user)))
                 .build();
     }
 
