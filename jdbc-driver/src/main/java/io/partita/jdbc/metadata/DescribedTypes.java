@@ -7,6 +7,7 @@ import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.constraint.Declarations;
 import io.partita.planner.model.path.AccessPath;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.RowNode;
@@ -14,6 +15,7 @@ import io.partita.planner.model.plan.RowTree;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.DeclaredType;
+import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -73,6 +75,20 @@ public final class DescribedTypes {
                                 .toList()
                                 .indexOf(column.attribute())
                         + 1;
+    }
+
+    /** The declared type of a table's column, or of its elements, if another type stands in for it; otherwise null. */
+    public @Nullable DeclaredType alias(ColumnDescription column) {
+        if (column.table() == null
+                || column.attribute() == null
+                || !catalog.get().hasTable(column.table())) {
+            return null;
+        }
+        Declarations declared = catalog.get().table(column.table()).rules().declarations();
+        String alias = declared.types().get(column.attribute()) instanceof Domain domain
+                ? domain.alias()
+                : declared.notes().aliases().get(column.attribute());
+        return alias == null ? null : DeclaredType.of(alias);
     }
 
     private List<ColumnDescription> allColumns(SqlTable table) {

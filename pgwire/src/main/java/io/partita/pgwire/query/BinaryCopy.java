@@ -5,17 +5,19 @@ import io.partita.jdbc.copy.CopyRows;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.pgwire.frame.Outbox;
+import io.partita.pgwire.value.CopiedColumn;
 import io.partita.pgwire.value.ParameterValues;
-import io.partita.pgwire.value.ResultField;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the binary format of COPY: a header, each row as in the message DataRow, and -1 in the place of a count of fields. */
@@ -27,12 +29,21 @@ final class BinaryCopy implements CopyRows {
     /** An item has 400 KB, and its binary form at most a few times that. */
     private static final int LONGEST_ROW = 4 << 20;
 
-    private final DataInputStream input;
-    private final List<ResultField> fields;
-    private final ParameterValues values;
-    private long rows;
+    /** The first rows wait in so much heap for a value that shows the type of its column. */
+    private static final int PREVIEW_BYTES = 4 << 20;
 
-    BinaryCopy(InputStream input, List<ResultField> fields, ParameterValues values) {
+    private static final int FIELD_OVERHEAD = 32;
+
+    private final DataInputStream input;
+    private final List<CopiedColumn> fields;
+    private final ParameterValues values;
+    private final Queue<byte[][]> ahead = new ArrayDeque<>();
+    private long rows;
+    private long line;
+    private long bytesRead;
+    private boolean isAtEnd;
+
+    BinaryCopy(InputStream input, List<CopiedColumn> fields, ParameterValues values) {
         this.input = new DataInputStream(input);
         this.fields = fields;
         this.values = values;
@@ -45,13 +56,24 @@ final class BinaryCopy implements CopyRows {
 
     @Override
     public long line() {
-        return rows;
+        return line;
     }
 
     @Override
     public @Nullable List<@Nullable AttributeValue> next() throws IOException, SQLException {
+        while (!isAtEnd
+                && (ahead.isEmpty()
+                        || (bytesRead < PREVIEW_BYTES && fields.stream().anyMatch(CopiedColumn::isUndecided)))) {
+            line = rows + ahead.size() + 1;
+            readRow();
+        }
+        line = ++rows;
+        return ahead.isEmpty() ? null : converted(ahead.remove());
+    }
+
+    private void readRow() throws IOException, SQLException {
         try {
-            if (rows++ == 0) {
+            if (line == 1) {
                 readHeader();
             }
             // Some clients end the data without its mark.
@@ -59,10 +81,11 @@ final class BinaryCopy implements CopyRows {
             int count = first < 0 ? END : (short) (first << Byte.SIZE | input.readUnsignedByte());
             if (count == END) {
                 require(input.read() < 0, "the data goes on after the mark of its end");
-                return null;
+                isAtEnd = true;
+                return;
             }
             require(count == fields.size(), "the row has " + count + " fields for " + fields.size() + " columns");
-            return row();
+            ahead.add(row());
         } catch (EOFException cut) {
             throw SqlErrors.of(SqlState.BAD_COPY_DATA, "the data is cut off", cut);
         }
@@ -79,28 +102,36 @@ final class BinaryCopy implements CopyRows {
         input.skipNBytes(extension);
     }
 
-    private List<@Nullable AttributeValue> row() throws IOException, SQLException {
-        List<@Nullable AttributeValue> row = new ArrayList<>(fields.size());
+    private byte[][] row() throws IOException, SQLException {
+        byte[][] row = new byte[fields.size()][];
         int room = LONGEST_ROW;
-        for (ResultField field : fields) {
+        for (int i = 0; i < row.length; i++) {
             int length = input.readInt();
             require(
                     length >= -1 && length <= room,
                     "a field has a negative length, or the row is far longer than the 400 KB of an item");
             room -= length;
-            row.add(length < 0 ? null : value(field, length));
+            if (length >= 0) {
+                row[i] = new byte[length];
+                input.readFully(row[i]);
+            }
+            fields.get(i).preview(row[i]);
+            bytesRead += FIELD_OVERHEAD + length;
         }
         return row;
     }
 
-    private AttributeValue value(ResultField field, int length) throws IOException, SQLException {
-        byte[] bytes = new byte[length];
-        input.readFully(bytes);
-        try {
-            return values.read(bytes, field.type(), true);
-        } catch (SQLException unfit) {
-            throw SqlErrors.within("column " + field.label(), unfit);
+    private List<@Nullable AttributeValue> converted(byte[][] row) throws SQLException {
+        List<@Nullable AttributeValue> converted = new ArrayList<>(row.length);
+        for (CopiedColumn field : fields) {
+            byte[] bytes = row[converted.size()];
+            try {
+                converted.add(bytes == null ? null : field.read(bytes, values));
+            } catch (SQLException unfit) {
+                throw SqlErrors.within("column " + field.label(), unfit);
+            }
         }
+        return converted;
     }
 
     private static void require(boolean isWellFormed, String cause) throws SQLException {

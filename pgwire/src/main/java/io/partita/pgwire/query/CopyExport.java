@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyOutput;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
+import io.partita.pgwire.value.CopiedColumn;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.query.RowCursor;
@@ -32,7 +33,9 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
             List<ResultField> fields = session.shapes().of(rows.columns());
             CopyInput.announce(ServerMessage.COPY_OUT, copy.format(), fields.size(), session.out());
             CopyExport export = new CopyExport(rows, fields, execution.timeZone(), session.out());
-            long count = copy.format().isBinary() ? export.binary() : export.lines(copy.format());
+            long count = copy.format().isBinary()
+                    ? export.binary(session.shapes().ofCopy(rows.columns()))
+                    : export.lines(copy.format());
             session.out().signal(ServerMessage.COPY_DONE);
             return count;
         } catch (IOException impossible) {
@@ -41,7 +44,7 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
     }
 
     /** Clients rely on the header sharing a message with the first row. */
-    private long binary() throws SQLException {
+    private long binary(List<CopiedColumn> columns) throws SQLException {
         for (long count = 0; ; count++) {
             boolean hasRow = rows.next();
             out.begin(ServerMessage.COPY_DATA);
@@ -54,7 +57,7 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
             }
             out.int16(fields.size());
             for (int i = 0; i < fields.size(); i++) {
-                out.value(fields.get(i).bytes(rows.value(i), true, zone));
+                out.value(columns.get(i).bytes(rows.value(i), zone));
             }
             out.end();
         }

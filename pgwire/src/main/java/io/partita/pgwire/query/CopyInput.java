@@ -68,7 +68,6 @@ final class CopyInput extends InputStream {
         }
     }
 
-    /** Binary values have the types that a query of their columns reports. */
     private CopyRows rows(Plan.CopyingIn plan, ResultShapes shapes) throws SQLException {
         if (!plan.format().isBinary()) {
             return new CopyReader(new InputStreamReader(this, UTF_8.newDecoder()), plan.format(), plan.columns());
@@ -80,7 +79,7 @@ final class CopyInput extends InputStream {
                         .withForm(table.form(name)))
                 .toList();
         return new BinaryCopy(
-                this, shapes.of(columns), new ParameterValues(Arguments.of(List.of(), Instant.EPOCH, execution)));
+                this, shapes.ofCopy(columns), new ParameterValues(Arguments.of(List.of(), Instant.EPOCH, execution)));
     }
 
     /** Sends CopyInResponse or CopyOutResponse. */

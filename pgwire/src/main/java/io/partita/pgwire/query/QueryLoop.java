@@ -245,6 +245,9 @@ public final class QueryLoop implements AutoCloseable {
     private void describe(ClientStatement statement) throws SQLException {
         Activity.Task task = session.activity().newTask();
         List<ResultField> fields = task.run(() -> statement.describe(task.execution()));
+        if (fields != null) {
+            session.shapes().noteDescribed(fields);
+        }
         statement.parameters().describe(out);
         ResultShapes.describe(fields, FormatCodes.TEXT, out);
     }

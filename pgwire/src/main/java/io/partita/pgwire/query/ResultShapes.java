@@ -4,14 +4,19 @@ import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.pgwire.frame.Outbox;
 import io.partita.pgwire.frame.ServerMessage;
 import io.partita.pgwire.frame.WireError;
+import io.partita.pgwire.value.CopiedColumn;
 import io.partita.pgwire.value.ResultField;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.PostgresqlType;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the fields of results. A plan describes its columns with the same objects each time, so recent ones are remembered. */
@@ -21,6 +26,9 @@ final class ResultShapes {
     private final DescribedTypes types;
     private final Map<SameColumns, List<ResultField>> recent = new HashMap<>();
     private final IdentityHashMap<Plan, List<ColumnDescription>> recentPlans = new IdentityHashMap<>();
+
+    /** The numeric columns of tables whose type the client has asked for. */
+    private final Set<List<Integer>> described = new HashSet<>();
 
     /** Compares columns by identity, because an equal column of a later plan may have another declaration. */
     private record SameColumns(List<ColumnDescription> columns) {
@@ -60,6 +68,26 @@ final class ResultShapes {
                 absent -> columns.stream()
                         .map(column -> ResultField.of(column, types))
                         .toList());
+    }
+
+    /** Notes the fields that a client has asked for before it executes their statement. */
+    void noteDescribed(List<ResultField> fields) {
+        fields.stream()
+                .filter(field -> field.type().base() == PostgresqlType.NUMERIC)
+                .forEach(field -> described.add(place(field)));
+    }
+
+    private static List<Integer> place(ResultField field) {
+        return List.of(field.tableOid(), field.numberInTable());
+    }
+
+    /** The columns of a binary COPY. */
+    List<CopiedColumn> ofCopy(List<ColumnDescription> columns) throws SQLException {
+        List<ResultField> fields = of(columns);
+        return IntStream.range(0, fields.size())
+                .mapToObj(at -> new CopiedColumn(
+                        fields.get(at), types.alias(columns.get(at)), described.contains(place(fields.get(at)))))
+                .toList();
     }
 
     /** The fields of a plan; null if it has no rows, or if only its execution knows them. */

@@ -20,6 +20,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -158,8 +159,13 @@ final class StatementParameters {
     private AttributeValue read(int index, byte[] bytes, boolean isBinary, ParameterValues values) throws SQLException {
         try {
             if (isBinary && foreignOids.containsKey(index)) {
-                throw WireError.NOT_SUPPORTED.of(
-                        "the type " + foreignOids.get(index) + " has no binary format here; send it as text");
+                WireType declaredType = WireType.declared(foreignOids.get(index));
+                if (declaredType == null) {
+                    throw WireError.NOT_SUPPORTED.of(
+                            "the type " + foreignOids.get(index) + " has no binary format here; send it as text");
+                }
+                // The value goes the way of its text, which the place of the parameter converts.
+                return read(index, values.text(bytes, declaredType).getBytes(StandardCharsets.UTF_8), false, values);
             }
             // The statement knows more of the elements of an undeclared array, and also takes JSON for a list.
             boolean staysText = !isBinary

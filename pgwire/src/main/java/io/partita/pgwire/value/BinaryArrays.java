@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The binary format of arrays: the count of dimensions, a flag for NULL, the type, the length and first index of each dimension, and the elements. */
 final class BinaryArrays {
     private static final int MOST_DIMENSIONS = 6;
+    private static final int FIRST_USER_OID = 16_384;
     private static final int MOST_ELEMENTS = 100_000;
 
     /** Converts one element. */
@@ -65,14 +66,24 @@ final class BinaryArrays {
         return ((AttributeValue.ListValue) array).elements().stream();
     }
 
+    /** Enums and CITEXT travel as text, and have other OIDs in each PostgreSQL. */
+    private static boolean isOfElements(int oid, WireType type) {
+        return oid == type.element().oid()
+                || (Integer.toUnsignedLong(oid) >= FIRST_USER_OID && type.base().category() == 'S');
+    }
+
+    /** Whether the header of an array names the elements of a type. */
+    static boolean isOf(byte[] value, WireType type) {
+        return value.length >= 3 * Integer.BYTES
+                && isOfElements(ByteBuffer.wrap(value).getInt(2 * Integer.BYTES), type);
+    }
+
     static AttributeValue read(byte[] value, WireType type, ElementConversion<byte[], AttributeValue> conversion)
             throws SQLException {
         ByteBuffer bytes = ByteBuffer.wrap(value);
         int dimensions = bytes.getInt();
         bytes.getInt();
-        BinaryValues.require(dimensions >= 0
-                && dimensions <= MOST_DIMENSIONS
-                && bytes.getInt() == type.element().oid());
+        BinaryValues.require(dimensions >= 0 && dimensions <= MOST_DIMENSIONS && isOfElements(bytes.getInt(), type));
         List<Integer> lengths = new ArrayList<>();
         long count = Math.min(dimensions, 1);
         for (int i = 0; i < dimensions; i++) {

@@ -16,10 +16,13 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Converts between the text of a scalar and its binary format. Values that do not fit cause the JDK's unchecked exceptions. */
 final class BinaryValues {
@@ -27,12 +30,18 @@ final class BinaryValues {
     private static final byte JSONB_VERSION = 1;
     private static final int MICRO_DIGITS = 6;
     private static final int NEGATIVE = 0x4000;
+    private static final int CENT_DIGITS = 2;
+    private static final long DAY_MICROS = 86_400_000_000L;
+    private static final Pattern TIME_WITH_OFFSET = Pattern.compile("([\\d:.]+) ?(Z|UTC|[+-][\\d:]+)");
 
     /** A numeric has digits to the base 10,000. */
     private static final int GROUP = 4;
 
     /** Far more than a stored number has. */
     private static final int MOST_GROUPS = 250;
+
+    /** Each bit becomes a character, and an item has 400 KB. */
+    private static final int MOST_BITS = 400 << 10;
 
     private BinaryValues() {}
 
@@ -57,6 +66,12 @@ final class BinaryValues {
             case TIME -> fixed.putLong(StoredTimeText.parse(text).getLong(ChronoField.MICRO_OF_DAY));
             case TIMESTAMP, TIMESTAMPTZ -> fixed.putLong(micros(StoredTimeText.parse(text)));
             case INTERVAL -> interval(Interval.of(AttributeValue.of(text)), fixed);
+            case INET, CIDR -> BinaryAddresses.write(text, type == PostgresqlType.CIDR);
+            case MACADDR -> BinaryAddresses.writeMac(text);
+            case MONEY ->
+                fixed.putLong(new BigDecimal(text).movePointRight(CENT_DIGITS).longValueExact());
+            case TIMETZ -> timeWithOffset(text, fixed);
+            case BIT, VARBIT -> bits(text);
             case INT2VECTOR -> vector(text.split(" ", -1));
             case JSONB -> ByteBuffer.wrap(((char) JSONB_VERSION + text).getBytes(UTF_8));
             default -> ByteBuffer.wrap(text.getBytes(UTF_8));
@@ -82,6 +97,11 @@ final class BinaryValues {
             case TIMESTAMPTZ ->
                 StoredTimeText.of(EPOCH.plus(bytes.getLong(), ChronoUnit.MICROS).atOffset(ZoneOffset.UTC));
             case INTERVAL -> interval(bytes);
+            case INET, CIDR -> BinaryAddresses.read(bytes, type == PostgresqlType.CIDR);
+            case MACADDR -> BinaryAddresses.readMac(bytes);
+            case MONEY -> BigDecimal.valueOf(bytes.getLong(), CENT_DIGITS).toPlainString();
+            case TIMETZ -> timeWithOffset(bytes);
+            case BIT, VARBIT -> bits(bytes);
             default -> {
                 require(type != PostgresqlType.JSONB || bytes.get() == JSONB_VERSION);
                 yield ClientMessage.decode(take(bytes, bytes.remaining()));
@@ -89,6 +109,57 @@ final class BinaryValues {
         };
         require(!bytes.hasRemaining());
         return text;
+    }
+
+    /** The microseconds of the day, which may be all of them, and the seconds west of UTC. */
+    private static ByteBuffer timeWithOffset(String text, ByteBuffer bytes) {
+        Matcher parts = TIME_WITH_OFFSET.matcher(text);
+        require(parts.matches());
+        return bytes.putLong(
+                        parts.group(1).matches("24:00[0:.]*")
+                                ? DAY_MICROS
+                                : LocalTime.parse(parts.group(1)).getLong(ChronoField.MICRO_OF_DAY))
+                .putInt(-ZoneOffset.of(parts.group(2).replace("UTC", "Z")).getTotalSeconds());
+    }
+
+    private static String timeWithOffset(ByteBuffer bytes) {
+        long micros = bytes.getLong();
+        String time = micros == DAY_MICROS
+                ? "24:00:00"
+                : DateTimeFormatter.ISO_LOCAL_TIME.format(LocalTime.MIN.with(ChronoField.MICRO_OF_DAY, micros));
+        return time
+                + ZoneOffset.ofTotalSeconds(-bytes.getInt())
+                        .getId()
+                        .replace("Z", "+00")
+                        .replaceFirst(":00$", "");
+    }
+
+    /** The count of bits, and then the bits from the highest one of the first byte on. */
+    private static ByteBuffer bits(String text) {
+        require(text.matches("[01]*"));
+        String filled = text + "0".repeat(Math.floorMod(-text.length(), Byte.SIZE));
+        ByteBuffer bytes =
+                ByteBuffer.allocate(Integer.BYTES + filled.length() / Byte.SIZE).putInt(text.length());
+        for (int at = 0; bytes.hasRemaining(); at += Byte.SIZE) {
+            bytes.put((byte) Integer.parseInt(filled, at, at + Byte.SIZE, 2));
+        }
+        return bytes;
+    }
+
+    private static String bits(ByteBuffer bytes) {
+        int count = bytes.getInt();
+        require(count >= 0 && count <= MOST_BITS);
+        StringBuilder text = new StringBuilder();
+        while (text.length() < count) {
+            text.append(padded(Integer.toBinaryString(Byte.toUnsignedInt(bytes.get())), Byte.SIZE));
+        }
+        return text.substring(0, count);
+    }
+
+    /** Puts zeros before some digits. */
+    static String padded(String digits, int length) {
+        require(!digits.isEmpty() && digits.length() <= length && length <= MOST_BITS);
+        return "0".repeat(length - digits.length()) + digits;
     }
 
     /** An array of one dimension, without NULL, whose subscripts begin at 0. */

@@ -13,9 +13,11 @@ import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.nio.BufferUnderflowException;
 import java.sql.SQLException;
 import java.time.DateTimeException;
+import java.time.ZoneOffset;
 
 /** Reads the values of parameters, with the conversions of CAST. */
 public record ParameterValues(Arguments session) {
@@ -39,6 +41,13 @@ public record ParameterValues(Arguments session) {
                     ? WireError.BAD_TEXT.of(unfit.getMessage(), unfit)
                     : SqlErrors.of(unfit);
         }
+    }
+
+    /** The text of a binary value whose type has a stand-in. */
+    public String text(byte[] bytes, WireType type) throws SQLException {
+        return new ResultField(
+                        "", type, -1, type.isArray() ? ValueForm.NONE.array(type.sqlType()) : ValueForm.NONE, true)
+                .text(read(bytes, type, true), ZoneOffset.UTC);
     }
 
     private AttributeValue binary(byte[] bytes, WireType type) throws SQLException {

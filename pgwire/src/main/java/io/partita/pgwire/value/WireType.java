@@ -32,6 +32,13 @@ public record WireType(PostgresqlType base, boolean isArray) {
         return BY_OID.get(oid);
     }
 
+    /** The same, but also for the types for which others stand in. */
+    public static @Nullable WireType declared(int oid) {
+        return PostgresqlType.ofOid(oid)
+                .map(base -> new WireType(base, base.arrayOid() == oid))
+                .orElse(null);
+    }
+
     /** The type of a name such as {@code int4} or {@code _text}. An enum travels as text. */
     public static WireType named(String name) {
         return BY_NAME.getOrDefault(name, TEXT);
@@ -91,7 +98,7 @@ public record WireType(PostgresqlType base, boolean isArray) {
             case BOOL -> SqlType.BOOLEAN;
             case INT2, INT4 -> SqlType.INTEGER;
             case INT8, OID -> SqlType.BIGINT;
-            case NUMERIC -> SqlType.NUMBER;
+            case NUMERIC, MONEY -> SqlType.NUMBER;
             case FLOAT4, FLOAT8 -> SqlType.DOUBLE;
             case BYTEA -> SqlType.BINARY;
             case DATE -> SqlType.DATE;

@@ -135,7 +135,10 @@ public record DumpedSchema(
 
     private static String domain(Domain domain) {
         DeclaredType base = DeclaredType.of(domain.base());
-        return "CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS " + DefinitionText.exactType(base, base.shown())
+        return "CREATE DOMAIN " + TypeName.quoted(domain.name()) + " AS "
+                + (domain.alias() == null
+                        ? DefinitionText.exactType(base, base.shown())
+                        : domain.alias() + (base.element() == null ? "" : "[]"))
                 + (domain.isRequired() ? " NOT NULL" : "")
                 + (domain.byDefault() == null ? "" : " DEFAULT " + domain.byDefault());
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class DomainDraft {
     private final Binding binding;
     private final String name;
+    private final @Nullable String alias;
     private final Map<String, String> checks;
     private final ColumnDefinition column;
     private boolean isRequired;
@@ -28,6 +29,7 @@ final class DomainDraft {
     DomainDraft(Domain domain, Binding binding) {
         this.binding = binding;
         this.name = domain.name();
+        this.alias = domain.alias();
         this.checks = new HashMap<>(domain.checks());
         this.isRequired = domain.isRequired();
         this.byDefault = domain.byDefault();
@@ -39,7 +41,7 @@ final class DomainDraft {
     }
 
     Domain result() {
-        return new Domain(name, column.typeName(), isRequired, byDefault, checks);
+        return new Domain(name, column.typeName(), alias, isRequired, byDefault, checks);
     }
 
     void add(ConstraintClause clause) {

@@ -3,6 +3,7 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.parser.syntax.Statement;
 import io.partita.parser.syntax.TypeName;
+import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
@@ -37,12 +38,21 @@ final class DraftNotes {
         return draft.binding.has(Meaning.DECLARATIONS_AS_WRITTEN);
     }
 
+    /** The name for which a type, or that of its elements, stands in; null if there is none that the edition records. */
+    static @Nullable String alias(TypeName type, Binding binding) {
+        return type.element()
+                .orElse(type)
+                .alias()
+                .filter(name -> binding.has(Meaning.DECLARATIONS_AS_WRITTEN) || IN_EVERY_EDITION.contains(name))
+                .orElse(null);
+    }
+
     /** Notes the type of a column, after its identity was added. */
     void type(TableDraft.Slot slot, TypeName type) {
         TypeName single = type.element().orElse(type);
-        String alias = single.alias().orElse(null);
+        String alias = alias(type, draft.binding);
         slot.alias = null;
-        if (alias == null || !(keepsAll() || IN_EVERY_EDITION.contains(alias))) {
+        if (alias == null) {
             return;
         } else if (!alias.contains("SERIAL")) {
             slot.alias = draft.keepsRules() ? alias : null;

@@ -168,6 +168,8 @@ final class UserTypeBinder {
                 new Domain(
                         name,
                         column.typeName(),
+                        DraftNotes.alias(
+                                ResolvedType.of(declared.type(), binding).builtIn(), binding),
                         declared.notNull(),
                         column.byDefault() instanceof ColumnDefault.Value value ? value.expression() : null,
                         Map.of()),

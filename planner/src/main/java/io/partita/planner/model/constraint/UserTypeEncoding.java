@@ -14,6 +14,7 @@ public final class UserTypeEncoding {
         RulesEncoding.Members members = new RulesEncoding.Members().put("name", type.name());
         if (type instanceof Domain domain) {
             members.put("base", domain.base())
+                    .put("alias", domain.alias())
                     .put("required", domain.isRequired())
                     .put("default", domain.byDefault())
                     .putMap("checks", domain.checks(), AttributeValue::of);
@@ -34,6 +35,7 @@ public final class UserTypeEncoding {
                 : new Domain(
                         map.text("name"),
                         map.text("base"),
+                        RulesEncoding.optional(map, "alias"),
                         map.flag("required"),
                         RulesEncoding.optional(map, "default"),
                         RulesEncoding.map(map, "checks", StoredMap::text));
