@@ -40,8 +40,6 @@ public record TransportSecurity(Path keyStore, String password) {
                 "bolt.client.ssl.keystore.password", password,
                 "bolt.client.ssl.keystore.type", "PKCS12");
         properties.forEach(System::setProperty);
-        // Bolt gives Netty no host name that it could check. Netty reads this once, at its first use of TLS.
-        System.setProperty("io.netty.handler.ssl.defaultEndpointVerificationAlgorithm", "NONE");
     }
 
     /** Fails here, at the start, because otherwise a wrong file would show only in failing connections. */

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -67,6 +69,21 @@ class TransportSecurityTest {
             assertThat(connect(peer, null, members)).isFalse();
             assertThat(speakPlainly(peer)).isFalse();
         }
+    }
+
+    @Test
+    void otherClientsOfNettyStillCheckHostNames() throws Exception {
+        new TransportSecurity(keys("members"), PASSWORD).apply();
+
+        assertThat(SslContextBuilder.forClient()
+                        .build()
+                        .newEngine(ByteBufAllocator.DEFAULT, "localhost", 1)
+                        .getSSLParameters()
+                        .getEndpointIdentificationAlgorithm())
+                .isEqualTo("HTTPS");
+        // Netty reads its switch once, which an earlier test may have caused.
+        assertThat(System.getProperty("io.netty.handler.ssl.defaultEndpointVerificationAlgorithm"))
+                .isNull();
     }
 
     /** Whether a member goes on with somebody who shows some key and trusts some certificate. */

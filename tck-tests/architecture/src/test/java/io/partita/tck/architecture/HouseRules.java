@@ -40,6 +40,8 @@ final class HouseRules {
             "engine\\.cache\\.Cache",
             // It paces RocksDB's compactions, which run by the real time in any case, and change no entry.
             "engine\\.storage\\.rocks\\.SpaceReclaimer",
+            // No result depends on the random bytes of its file.
+            "engine\\.storage\\.rocks\\.DiskReserve",
             "planner\\.(QueryEngine|WorkerThreads)");
 
     private static final String AMBIENT_TIME_AND_CHANCE = "java\\.lang\\.System\\.(currentTimeMillis|nanoTime)\\(\\)"
@@ -139,7 +141,8 @@ final class HouseRules {
                         "Netty",
                         "io.netty..",
                         house.root() + ".engine.server.http..",
-                        house.root() + ".engine.messaging.."),
+                        house.root() + ".engine.messaging..",
+                        house.root() + ".engine.consensus"),
                 confined(
                         "The AWS SDK",
                         "software.amazon.awssdk..",
