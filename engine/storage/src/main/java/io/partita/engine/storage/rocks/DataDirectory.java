@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * FORMAT   what this is and its version, two lines of text; replaced when an older version is opened for writing
  * LOCK     locked while the store is open; holds the process id of who holds it
- * RESERVE  zeros that make room on a full device; see DiskReserve
+ * RESERVE  random bytes that make room on a full device; see DiskReserve
  * data/    the files of RocksDB
  * </pre>
  */

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.SplittableRandom;
 
 /**
- * A file of zeros that grows with a store, and is given up when the device is full. That leaves room to recover the store and to drop a table.
+ * A file that grows with a store, and is given up when the device is full. That leaves room to recover the store and to drop a table.
+ * It holds random bytes, because a file system that compresses or deduplicates gives zeros no space.
  * An empty file means that the reserve is spent. Safe for any number of threads.
  */
 final class DiskReserve {
@@ -24,6 +26,9 @@ final class DiskReserve {
     private volatile boolean isKept;
     private volatile boolean isSpent;
     private long writtenBytes;
+
+    /** Whether this process has looked at the content of the file. Guarded by this. */
+    private boolean isExamined;
 
     DiskReserve(DataDirectory directory) {
         this.directory = directory;
@@ -56,7 +61,10 @@ final class DiskReserve {
 
     /** Follows the size of the store, but grows by at most so many bytes. */
     synchronized void fit(long growth) {
-        if (isKept && !isSpent && (growth == 0 || size() < MOST_BYTES) && directory.hasRoom(2 * growth)) {
+        if (isKept
+                && !isSpent
+                && (growth == 0 || !isExamined || size() < MOST_BYTES)
+                && directory.hasRoom(2 * growth)) {
             resize(Math.min(wanted(), size() + growth));
         }
     }
@@ -82,17 +90,22 @@ final class DiskReserve {
     }
 
     private void resize(long bytes) {
+        isExamined = true;
         try {
             if (bytes == 0 && !isSpent) {
                 Files.deleteIfExists(file);
                 return;
             }
-            try (RandomAccessFile zeros = new RandomAccessFile(file.toFile(), "rw")) {
+            try (RandomAccessFile filling = new RandomAccessFile(file.toFile(), "rw")) {
                 byte[] step = new byte[STEP_BYTES / 16];
-                zeros.setLength(Math.min(bytes, zeros.length()));
-                zeros.seek(zeros.length());
-                while (zeros.getFilePointer() < bytes) {
-                    zeros.write(step);
+                // Earlier releases have written zeros, which are replaced in place.
+                boolean hasZeros = filling.length() >= Long.BYTES && filling.readLong() == 0;
+                filling.setLength(Math.min(bytes, filling.length()));
+                filling.seek(hasZeros ? 0 : filling.length());
+                SplittableRandom noise = new SplittableRandom();
+                while (filling.getFilePointer() < bytes) {
+                    noise.nextBytes(step);
+                    filling.write(step);
                 }
             }
             OwnerAccess.closeFiles(directory.path());

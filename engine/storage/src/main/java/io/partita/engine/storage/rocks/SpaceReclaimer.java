@@ -2,6 +2,7 @@ package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.key.KeyOrder;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -41,11 +42,22 @@ final class SpaceReclaimer implements AutoCloseable {
     private final RocksDB database;
     private final Runnable afterCompaction;
     private final ScheduledThreadPoolExecutor thread;
-    private final CompactRangeOptions options = new CompactRangeOptions().setExclusiveManualCompaction(false);
+
+    /** What a snapshot has kept lies in the last level, which a compaction would otherwise leave alone. */
+    private final CompactRangeOptions options = new CompactRangeOptions()
+            .setExclusiveManualCompaction(false)
+            .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+
     private final Map<RowKey, Long> deletes = new ConcurrentHashMap<>();
     private final Queue<byte[][]> ranges = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private long restsUntil = System.nanoTime();
+
+    /** The compactions beside an older snapshot, in their order. Only the thread of this class uses it. */
+    private final Queue<Hindered> hindered = new ArrayDeque<>();
+
+    /** A compaction that has to be considered again when no snapshot is older than a sequence number of RocksDB. */
+    private record Hindered(long sequence, RowKey from, RowKey to, boolean isWholeRange) {}
 
     SpaceReclaimer(RocksDB database, Runnable afterCompaction) {
         this.database = database;
@@ -82,17 +94,65 @@ final class SpaceReclaimer implements AutoCloseable {
     private void reclaim() {
         isScheduled.set(false);
         try {
-            for (byte[][] range = ranges.poll(); range != null; range = ranges.poll()) {
-                if (RocksDatabase.approximateBytes(database, range[0], range[1]) >= LEAST_BYTES) {
+            while (!hindered.isEmpty() && !hasSnapshotBefore(hindered.element().sequence())) {
+                repeat(hindered.remove());
+            }
+            while (!ranges.isEmpty()) {
+                byte[][] range = ranges.remove();
+                if (isLarge(range[0], range[1])) {
+                    noteSnapshots(range[0], range[1], true);
                     compact(range[0], range[1]);
                 }
             }
             for (RowKey prefix : deletes.keySet()) {
                 compactIfSparse(prefix);
             }
+            if (!hindered.isEmpty()) {
+                wake();
+            }
         } catch (RocksDBException stopped) {
             // The store is closing, or its next commit reports the failure of the device.
         }
+    }
+
+    private boolean isLarge(byte[] from, byte[] to) {
+        return RocksDatabase.approximateBytes(database, from, to) >= LEAST_BYTES;
+    }
+
+    /** A compaction keeps what a snapshot sees, even one that was taken for another table. */
+    private void noteSnapshots(byte[] from, byte[] to, boolean isWholeRange) throws RocksDBException {
+        long sequence = database.getLatestSequenceNumber();
+        if (hasSnapshotBefore(sequence)) {
+            hindered.add(new Hindered(sequence, new RowKey(from), new RowKey(to), isWholeRange));
+        }
+    }
+
+    private boolean hasSnapshotBefore(long sequence) throws RocksDBException {
+        return database.getLongProperty("rocksdb.num-snapshots") > 0
+                && database.getLongProperty("rocksdb.oldest-snapshot-sequence") < sequence;
+    }
+
+    /** Most snapshots keep little, so what is left has to be worth a second compaction. */
+    private void repeat(Hindered earlier) throws RocksDBException {
+        byte[] from = earlier.from().bytes();
+        byte[] to = earlier.to().bytes();
+        if (!earlier.isWholeRange()) {
+            deletes.merge(
+                    earlier.from(),
+                    files(from, to).stream()
+                            .mapToLong(LiveFileMetaData::numDeletions)
+                            .sum(),
+                    Math::max);
+        } else if (isLarge(from, to)) {
+            compact(from, to);
+        }
+    }
+
+    private List<LiveFileMetaData> files(byte[] from, byte[] to) {
+        return database.getLiveFilesMetaData().stream()
+                .filter(file ->
+                        KeyOrder.compare(file.smallestKey(), to) < 0 && KeyOrder.compare(file.largestKey(), from) >= 0)
+                .toList();
     }
 
     private void compactIfSparse(RowKey prefix) throws RocksDBException {
@@ -103,9 +163,10 @@ final class SpaceReclaimer implements AutoCloseable {
         long began = System.nanoTime();
         if (began - restsUntil < 0) {
             wake();
-        } else if ((tombstones >= LEAST_DELETES || RocksDatabase.approximateBytes(database, from, to) >= LEAST_BYTES)
+        } else if ((tombstones >= LEAST_DELETES || isLarge(from, to))
                 && TOMBSTONE_SHARE * tombstones >= entries(from, to)) {
             deletes.remove(prefix);
+            noteSnapshots(from, to, false);
             compact(from, to);
             restsUntil = began + (1 + REST) * (System.nanoTime() - began);
         }
@@ -118,11 +179,9 @@ final class SpaceReclaimer implements AutoCloseable {
             Range range = new Range(start, limit);
             double entries = 0;
             long bytes = 1;
-            for (LiveFileMetaData file : database.getLiveFilesMetaData()) {
-                if (KeyOrder.compare(file.smallestKey(), to) < 0 && KeyOrder.compare(file.largestKey(), from) >= 0) {
-                    entries += (double) file.numEntries();
-                    bytes += file.size();
-                }
+            for (LiveFileMetaData file : files(from, to)) {
+                entries += (double) file.numEntries();
+                bytes += file.size();
             }
             return database.getApproximateMemTableStats(range).count
                     + entries

@@ -6,16 +6,21 @@ import io.partita.engine.storage.OrderedStore;
 import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.tck.fixtures.Eventually;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deleted entries lose their space and their cost without further writes. */
@@ -31,8 +36,8 @@ class ReclaimedSpaceTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theFilesShrink(boolean isRange) throws Exception {
+    @CsvSource({"false, false", "true, false", "false, true", "true, true"})
+    void theFilesShrink(boolean isRange, boolean hasReader) throws Exception {
         Random random = new Random(1);
         WriteBatch puts = new WriteBatch();
         WriteBatch deletes = new WriteBatch();
@@ -50,13 +55,52 @@ class ReclaimedSpaceTest {
             store.commit(puts);
         }
         try (RocksStore store = RocksStore.open(directory, StoreBudget.DEFAULT)) {
-            store.commit(deletes);
+            if (hasReader) {
+                Path loaded = Stream.of(directory.resolve("data").toFile().listFiles())
+                        .max(Comparator.comparingLong(File::length))
+                        .orElseThrow()
+                        .toPath();
+                try (OrderedStore.State state = store.freeze()) {
+                    store.commit(deletes);
+                    // The first compaction replaces the file, and keeps its rows for the reader.
+                    Eventually.holds(() -> assertThat(loaded).doesNotExist());
+                    assertThat(state.get(key(0))).isNotNull();
+                }
+            } else {
+                store.commit(deletes);
+            }
             Eventually.holds(() -> assertThat(
                             Stream.of(directory.resolve("data").toFile().listFiles())
                                     .mapToLong(File::length)
                                     .sum())
                     .isLessThan(1 << 20));
             assertThat(store.get(key(ENTRIES))).isNotNull();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20 << 20})
+    void theReserveCannotBeCompressed(int earlierZeros) throws Exception {
+        RocksStore.open(directory, StoreBudget.DEFAULT).close();
+        Path file = directory.resolve("RESERVE");
+        if (earlierZeros > 0) {
+            Files.write(file, new byte[earlierZeros]);
+        }
+        try (RocksStore store = RocksStore.open(directory, StoreBudget.DEFAULT)) {
+            store.keepReserve();
+            Random random = new Random(1);
+            for (int i = 0; i < 2; i++) {
+                byte[] value = new byte[(i == 0 ? 17 : 1) << 20];
+                random.nextBytes(value);
+                WriteBatch batch = new WriteBatch();
+                batch.put(key(i), value);
+                store.commit(batch);
+            }
+            ByteArrayOutputStream packed = new ByteArrayOutputStream();
+            try (DeflaterOutputStream packing = new DeflaterOutputStream(packed)) {
+                Files.copy(file, packing);
+            }
+            assertThat(Files.size(file)).isBetween(16L << 20, (long) packed.size());
         }
     }
 
