@@ -17,9 +17,9 @@ import io.partita.jdbc.statement.ResultKind;
 import io.partita.jdbc.value.FieldSize;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.TypeMapping;
+import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.query.RowCursor;
 import io.partita.planner.model.expression.JsonCoercion;
-import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Jsonb;
@@ -59,7 +59,11 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
 
     /** The result of an execution, of the kind that the statement was asked for if the plan allows it. */
     static CursorResultSet open(
-            SessionStatement statement, Plan plan, RowCursor cursor, ResultColumns columns, Execution execution)
+            SessionStatement statement,
+            PreparedQuery query,
+            RowCursor cursor,
+            ResultColumns columns,
+            Execution execution)
             throws SQLException {
         ResultKind kind = statement.resultKind();
         StreamedRows streamed = new StreamedRows(cursor, execution.maxRows());
@@ -71,7 +75,7 @@ final class CursorResultSet extends ResultSetPosition implements EditedTable.Sto
         result.maxFieldSize = statement.getMaxFieldSize();
         if (kind.updatable()) {
             EditedTable table = EditedTable.of(
-                    plan, cursor.columns(), statement.session().catalog(), execution.options(), statement);
+                    query, cursor.columns(), statement.session().catalog(), execution.options(), statement);
             if (table == null) {
                 execution.warn(new Execution.Warning(
                         SqlState.OPTION_CHANGED.code(),

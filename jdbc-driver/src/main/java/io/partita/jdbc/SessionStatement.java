@@ -213,7 +213,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
             if (rowsAreKeys && outcome instanceof Outcome.Rows rows) {
                 updateCount = addKeys(rows.cursor());
             } else if (outcome instanceof Outcome.Rows rows) {
-                results = open(query.lastPlan(), rows.cursor(), begun);
+                results = open(query, rows.cursor(), begun);
             } else {
                 updateCount = outcome instanceof Outcome.Count count ? count.items() : 0;
             }
@@ -243,7 +243,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
         });
     }
 
-    private CursorResultSet open(Plan plan, RowCursor cursor, Execution begun) throws SQLException {
+    private CursorResultSet open(PreparedQuery query, RowCursor cursor, Execution begun) throws SQLException {
         try {
             ResultColumns known = columns;
             // The same plan describes its columns with the same list, so they are looked at once.
@@ -251,7 +251,7 @@ class SessionStatement extends StatementSettings implements PartitaStatement {
                 known = new ResultColumns(cursor.columns(), connection.typeMapping(), begun.timeZone());
                 columns = known;
             }
-            return CursorResultSet.open(this, plan, cursor, known, begun);
+            return CursorResultSet.open(this, query, cursor, known, begun);
         } catch (SQLException | RuntimeException failure) {
             cursor.close();
             throw failure;

@@ -1,9 +1,15 @@
 package io.partita.jdbc.result;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Quoting;
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.script.ScriptReader;
+import io.partita.parser.syntax.Identifier;
+import io.partita.parser.syntax.Position;
+import io.partita.planner.PreparedQuery;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Named;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -24,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +54,11 @@ public final class EditedTable {
 
     private final boolean isView;
 
-    private EditedTable(Statement origin, Named relation, List<@Nullable String> attributes, List<String> key) {
+    private EditedTable(
+            Statement origin, Named relation, boolean isInPublic, List<@Nullable String> attributes, List<String> key) {
         this.origin = origin;
-        this.table = quoted(relation.name());
+        // A temporary table or view may hide the name, also after the query.
+        this.table = (isInPublic ? "public." : "") + quoted(relation.name());
         this.attributes = attributes;
         this.stored = attributes.stream().filter(Objects::nonNull).distinct().toList();
         this.key = key;
@@ -62,7 +71,12 @@ public final class EditedTable {
 
     /** The table of a query whose rows are items with their whole primary key; null for any other plan. */
     public static @Nullable EditedTable of(
-            Plan plan, List<ColumnDescription> columns, SqlCatalog catalog, SessionOptions options, Statement origin) {
+            PreparedQuery prepared,
+            List<ColumnDescription> columns,
+            SqlCatalog catalog,
+            SessionOptions options,
+            Statement origin) {
+        Plan plan = prepared.lastPlan();
         Plan query = plan instanceof Plan.Locking locking ? locking.query() : plan;
         RowNode node = query instanceof Plan.Reading reading ? reading.root() : null;
         while (node instanceof RowNode.Project
@@ -76,14 +90,14 @@ public final class EditedTable {
         if (!(node instanceof RowNode.Access)) {
             return null;
         }
-        return ofEntityView(columns, catalog, origin)
+        return ofEntityView(columns, catalog, prepared.source().text(), origin)
                 .filter(view -> options.dialect() != SessionOptions.Dialect.PARTIQL && view.hasKey())
-                .or(() -> ofTable(columns, catalog, origin).filter(EditedTable::hasKey))
+                .or(() -> ofTable(columns, catalog, options, origin).filter(EditedTable::hasKey))
                 .orElse(null);
     }
 
     private static Optional<EditedTable> ofTable(
-            List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
+            List<ColumnDescription> columns, SqlCatalog catalog, SessionOptions options, Statement origin) {
         return columns.stream()
                 .map(ColumnDescription::table)
                 .filter(Objects::nonNull)
@@ -93,6 +107,7 @@ public final class EditedTable {
                 .map(table -> new EditedTable(
                         origin,
                         table,
+                        options.dialect().isSql() && !StoredNames.isTemporary(table.name()),
                         columns.stream()
                                 .map(column -> table.name().equals(column.table()) ? column.attribute() : null)
                                 .toList(),
@@ -101,21 +116,34 @@ public final class EditedTable {
 
     /** Only a write through such a view keeps the keys of its items right. */
     private static Optional<EditedTable> ofEntityView(
-            List<ColumnDescription> columns, SqlCatalog catalog, Statement origin) {
+            List<ColumnDescription> columns, SqlCatalog catalog, String query, Statement origin) {
         List<ColumnDescription.@Nullable Source> sources =
                 columns.stream().map(ColumnDescription::source).toList();
         return sources.stream()
                 .filter(source -> source != null && source.view() != null)
                 .findFirst()
-                .map(source -> catalog.views().get(source.view()))
+                .map(source -> (followsPublic(source.view(), query) ? catalog.stored() : catalog)
+                        .views()
+                        .get(source.view()))
                 .map(view -> new EditedTable(
                         origin,
                         view,
+                        !catalog.temporaryView(new Identifier(view.name(), true, Position.NONE))
+                                .equals(Optional.of(view)),
                         sources.stream()
                                 .map(source ->
                                         source != null && view.name().equals(source.view()) ? source.name() : null)
                                 .toList(),
                         ViewDefinitionBinder.primaryKey(view, catalog)));
+    }
+
+    /** A plan has only the name of a view, which a stored and a temporary one can share. */
+    private static boolean followsPublic(String view, String query) {
+        Set<Integer> offsets =
+                Qualifiers.read(Qualifiers.inAnyDatabase(query), Set.of()).permanent();
+        return ScriptReader.tokens(query)
+                .anyMatch(token -> offsets.contains(token.offset())
+                        && (token.text().equalsIgnoreCase(view) || token.text().equals(quoted(view))));
     }
 
     private boolean hasKey() {

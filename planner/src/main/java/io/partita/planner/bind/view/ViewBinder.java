@@ -86,7 +86,8 @@ public final class ViewBinder {
 
     /** The binder may have waited for a change of a table, or learnt of one, which the view has followed. */
     private Optional<View> replacement(View view) {
-        return binding.catalog().named(new Identifier(view.name(), true, Position.NONE)) instanceof View now
+        return binding.catalog().within(view).named(new Identifier(view.name(), true, Position.NONE))
+                                instanceof View now
                         && !now.equals(view)
                 ? Optional.of(now)
                 : Optional.empty();
