@@ -96,13 +96,17 @@ public final class TableDiff {
 
     /** Stores lay out the indexes of a SQL table in different ways, so only what was declared counts. */
     private static Map<String, List<?>> indexes(SqlTable table) {
-        return TableKeys.declaredIndexes(table.definition()).stream()
+        Map<String, List<?>> indexes = new TreeMap<>(TableKeys.declaredIndexes(table.definition()).stream()
                 .collect(Collectors.toMap(
                         IndexDefinition::name,
                         index -> table.isSqlTable()
                                 ? TableKeys.parts(
                                         index.key().attributes(), table.rules().packed())
-                                : List.of(index.scope(), index.key(), index.projection())));
+                                : List.of(index.scope(), index.key(), index.projection()))));
+        table.description()
+                .vectorIndexes()
+                .forEach(index -> indexes.put(index.name() + " (vector)", index.definition()));
+        return indexes;
     }
 
     private static List<String> differing(Map<String, ?> left, Map<String, ?> right) {

@@ -10,12 +10,14 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
+import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TimeToLive;
+import io.partita.engine.api.table.VectorIndex;
 import io.partita.planner.execute.inspect.entity.EntityRows;
 import io.partita.planner.execute.query.ListedRows;
 import io.partita.planner.execute.query.RowCursor;
@@ -121,7 +123,8 @@ public final class ShownRows {
                         StoredNames.shown(name),
                         names(description, key.partitions()),
                         names(description, key.sorts()),
-                        TableKeys.declaredIndexes(description.definition()).size(),
+                        TableKeys.declaredIndexes(description.definition()).size()
+                                + description.vectorIndexes().size(),
                         description.size().items(),
                         description.size().bytes(),
                         description.status().name().toLowerCase(Locale.ROOT));
@@ -156,8 +159,10 @@ public final class ShownRows {
         List<String> tables = table == null ? catalog.tableNames() : List.of(table);
         for (String name : tables) {
             Optional<TableDescription> found = table == null ? listed(name) : Optional.of(existing(name));
-            found.ifPresent(description ->
-                    TableKeys.declaredIndexes(description.definition()).forEach(index -> addIndex(description, index)));
+            found.ifPresent(description -> {
+                TableKeys.declaredIndexes(description.definition()).forEach(index -> addIndex(description, index));
+                description.vectorIndexes().forEach(index -> addIndex(description, index));
+            });
         }
         return new ListedRows(
                 List.of(
@@ -175,22 +180,40 @@ public final class ShownRows {
 
     private void addIndex(TableDescription table, IndexDefinition index) {
         IndexDescription entries = table.indexes().get(index.name());
-        String included = index.projection().included().isEmpty()
-                ? ""
-                : " ("
-                        + String.join(
-                                ", ",
-                                index.projection().included().stream().sorted().toList()) + ")";
         add(
                 table.name(),
                 index.name(),
                 index.scope().name().toLowerCase(Locale.ROOT),
                 names(table, index.key().partitions()),
                 names(table, index.key().sorts()),
-                index.projection().kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + included,
+                words(index.projection()),
                 entries == null ? null : entries.size().items(),
                 entries == null ? null : entries.size().bytes(),
                 entries == null ? null : entries.status().name().toLowerCase(Locale.ROOT));
+    }
+
+    /** The vector stands in the place of the sort key, since it orders the results of a search. */
+    private void addIndex(TableDescription table, VectorIndex index) {
+        IndexDescription entries = index.entries();
+        add(
+                table.name(),
+                index.name(),
+                "vector",
+                index.partitionKey(),
+                index.attribute(),
+                words(index.projection()),
+                entries.size().items(),
+                entries.size().bytes(),
+                entries.status().name().toLowerCase(Locale.ROOT));
+    }
+
+    private static String words(IndexProjection projection) {
+        String included = projection.included().isEmpty()
+                ? ""
+                : " ("
+                        + String.join(
+                                ", ", projection.included().stream().sorted().toList()) + ")";
+        return projection.kind().name().toLowerCase(Locale.ROOT).replace('_', ' ') + included;
     }
 
     private RowCursor definition(String name, SessionOptions.Dialect dialect) {

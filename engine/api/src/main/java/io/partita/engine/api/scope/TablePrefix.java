@@ -63,7 +63,8 @@ public record TablePrefix(String text) {
                 table.created(),
                 table.size(),
                 table.indexes(),
-                table.schemaStatus());
+                table.schemaStatus(),
+                table.vectorIndexes());
     }
 
     public List<Lock> stored(List<Lock> locks) {

@@ -1,6 +1,7 @@
 package io.partita.engine.api.table;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param size items and bytes; an estimate that a store may refresh seldom
  * @param indexes what there is to say of each index, by name
  * @param schemaStatus the version of the schema record in the definition
+ * @param vectorIndexes those of a table at an endpoint; they are no part of the definition
  */
 public record TableDescription(
         TableDefinition definition,
@@ -22,7 +24,20 @@ public record TableDescription(
         Instant created,
         Size size,
         Map<String, IndexDescription> indexes,
-        SchemaStatus schemaStatus) {
+        SchemaStatus schemaStatus,
+        List<VectorIndex> vectorIndexes) {
+
+    /** A description without vector indexes. */
+    public TableDescription(
+            TableDefinition definition,
+            Status status,
+            long version,
+            Instant created,
+            Size size,
+            Map<String, IndexDescription> indexes,
+            SchemaStatus schemaStatus) {
+        this(definition, status, version, created, size, indexes, schemaStatus, List.of());
+    }
 
     /** A description without the schema record. */
     public TableDescription(
@@ -37,6 +52,7 @@ public record TableDescription(
 
     public TableDescription {
         indexes = Map.copyOf(indexes);
+        vectorIndexes = List.copyOf(vectorIndexes);
     }
 
     public String name() {

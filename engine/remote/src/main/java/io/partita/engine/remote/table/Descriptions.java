@@ -21,6 +21,7 @@ import io.partita.engine.api.table.TableDescription.IndexDescription;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TableSettings;
+import io.partita.engine.api.table.VectorIndex;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.AttributeDefinition;
 import software.amazon.awssdk.services.dynamodb.model.GlobalSecondaryIndexDescription;
@@ -38,9 +40,12 @@ import software.amazon.awssdk.services.dynamodb.model.LocalSecondaryIndexDescrip
 import software.amazon.awssdk.services.dynamodb.model.Projection;
 import software.amazon.awssdk.services.dynamodb.model.ProvisionedThroughputDescription;
 import software.amazon.awssdk.services.dynamodb.model.ReplicaDescription;
+import software.amazon.awssdk.services.dynamodb.model.SearchSchemaElement;
+import software.amazon.awssdk.services.dynamodb.model.SearchSchemaElementType;
 import software.amazon.awssdk.services.dynamodb.model.StreamSpecification;
 import software.amazon.awssdk.services.dynamodb.model.TableClass;
 import software.amazon.awssdk.services.dynamodb.model.TableStatus;
+import software.amazon.awssdk.services.dynamodb.model.VectorIndexDescription;
 
 /** Tables as endpoints describe them. */
 public final class Descriptions {
@@ -70,7 +75,30 @@ public final class Descriptions {
                 wire.creationDateTime() == null ? Instant.EPOCH : wire.creationDateTime(),
                 size(wire.itemCount(), wire.tableSizeBytes()),
                 indexes,
-                declarations.status());
+                declarations.status(),
+                vectorIndexes(wire));
+    }
+
+    static List<VectorIndex> vectorIndexes(software.amazon.awssdk.services.dynamodb.model.TableDescription wire) {
+        return wire.vectorIndexes().stream().map(Descriptions::vectorIndex).toList();
+    }
+
+    /** The protocol lets an endpoint leave out any member, and no statement on the table should fail for that. */
+    private static VectorIndex vectorIndex(VectorIndexDescription wire) {
+        Map<Boolean, List<String>> byIsKey = wire.searchSchema().stream()
+                .collect(Collectors.partitioningBy(
+                        element -> element.searchSchemaElementType() == SearchSchemaElementType.HASH,
+                        Collectors.mapping(SearchSchemaElement::attributeName, Collectors.toList())));
+        return new VectorIndex(
+                wire.indexName(),
+                wire.vectorAttribute() == null ? "" : wire.vectorAttribute().attributeName(),
+                Objects.requireNonNullElse(wire.dimensions(), 0L),
+                Objects.requireNonNullElse(wire.distanceFunctionAsString(), ""),
+                byIsKey.get(true).stream().findFirst().orElse(null),
+                Set.copyOf(byIsKey.get(false)),
+                wire.projection() == null ? IndexProjection.KEYS_ONLY : projection(wire.projection()),
+                new IndexDescription(
+                        status(wire.indexStatusAsString()), size(wire.itemCount(), wire.indexSizeBytes())));
     }
 
     /** @throws StoreException INTERNAL if the endpoint describes what cannot be */

@@ -21,6 +21,7 @@ public final class TableAttachments {
     public static List<String> of(Nodes nodes, String name) {
         TableDescription table = RemoteTableControl.describe(nodes, name);
         List<String> attachments = new ArrayList<>();
+        Descriptions.vectorIndexes(table).forEach(index -> attachments.add(index.words()));
         if (table.sseDescription() != null && table.sseDescription().status() != SSEStatus.DISABLED) {
             attachments.add("an encryption key of KMS");
         }
