@@ -262,9 +262,11 @@ final class RandomQuery {
         Atom key = key(rows);
         String function =
                 choices.either("AVG(", "AVG(DISTINCT ", "STDDEV_POP(", "STDDEV_SAMP(", "VAR_POP(", "VAR_SAMP(");
+        String operand = expressions.of(Kind.NUMBER, rows.plain(), 1);
+        // The digits of a mean follow a declared or written scale. In PostgreSQL, seconds have one of their own.
         return "SELECT " + hints(from) + key.text() + " AS c0, " + function
-                + expressions.of(Kind.NUMBER, rows.plain(), 1) + ") AS c1 FROM " + from.text() + where + " GROUP BY "
-                + key.text();
+                + (operand.contains("EXTRACT(") ? "ROUND(" + operand + ", 6)" : operand) + ") AS c1 FROM " + from.text()
+                + where + " GROUP BY " + key.text();
     }
 
     private String where(Scope rows, int share) {

@@ -108,12 +108,15 @@ final class RandomWindow {
         if (numbers.isEmpty()) {
             return some(rows);
         }
-        return "ORDER BY " + choices.oneOf(numbers).text() + direction()
+        String key = choices.oneOf(numbers).text();
+        String frame = direction()
                 + choices.either(
                         " RANGE BETWEEN 2 PRECEDING AND CURRENT ROW",
                         " RANGE BETWEEN 1 PRECEDING AND 1 FOLLOWING",
                         " RANGE BETWEEN CURRENT ROW AND 2.5 FOLLOWING",
                         " RANGE UNBOUNDED PRECEDING");
+        // PostgreSQL takes no fraction as the distance between whole numbers.
+        return "ORDER BY " + (frame.contains(".") ? RandomStatement.either(key, key + " * 1.0") : key) + frame;
     }
 
     /** Where NULL goes is always said to H2, which puts it elsewhere unasked. */
