@@ -129,9 +129,7 @@ final class AssignmentBinder {
     }
 
     private Scalar value(Expression written, ExpressionBinder binder) {
-        return scope instanceof WriteScope names && names.readsOthers(written)
-                ? names.subquery(written)
-                : binder.bindValue(written);
+        return scope instanceof WriteScope names ? names.value(written, binder::bindValue) : binder.bindValue(written);
     }
 
     private Assignment edited(Path path, Scalar document, Position position) {

@@ -8,6 +8,8 @@ import io.partita.parser.syntax.Query;
 import io.partita.parser.syntax.Query.Output;
 import io.partita.parser.syntax.Query.SelectItem;
 import io.partita.parser.syntax.Relation;
+import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.FallibleQueries;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ForwardingScope;
 import io.partita.planner.bind.query.RelationBinder;
@@ -22,6 +24,7 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +52,37 @@ final class WriteScope extends ForwardingScope {
         return written;
     }
 
+    /** Binds an assigned value. The query computes all of it if it reads other tables, or if a CASE keeps a subquery from failing. */
+    Scalar value(Expression expression, Function<Expression, Scalar> binder) {
+        int before = subqueries.size();
+        if (!readsOthers(expression)) {
+            Scalar value = binder.apply(expression);
+            if (subqueries.size() == before || !value.has(this::guardsSubquery)) {
+                return value;
+            }
+            keep(before);
+        }
+        return subquery(expression);
+    }
+
+    private boolean guardsSubquery(Scalar scalar) {
+        return scalar instanceof Scalar.Call call
+                && call.function().isConditional()
+                && call.operands().stream()
+                        .skip(1)
+                        .anyMatch(operand -> operand.has(
+                                part -> subqueryOf(part).filter(this::canFail).isPresent()));
+    }
+
+    private boolean canFail(Expression subquery) {
+        return query(new Output(subquery, Optional.empty(), subquery.position()))
+                                .relation()
+                        instanceof BoundRelation.Block block
+                && block.fields().stream().anyMatch(FallibleQueries::canFailWithin);
+    }
+
     /** Whether an expression may read the tables after FROM, so that the query has to compute it, as it does a subquery. */
-    boolean readsOthers(Expression expression) {
+    private boolean readsOthers(Expression expression) {
         return written.others().isPresent()
                 && Operands.anyMatch(expression, operand -> operand instanceof Expression.PathExpression);
     }
@@ -107,10 +139,14 @@ final class WriteScope extends ForwardingScope {
 
     /** The result of the subquery that a scalar stands for. */
     private Optional<ColumnDescription> column(Scalar leaf) {
+        return subqueryOf(leaf).map(subquery -> columns.computeIfAbsent(subquery, this::describe));
+    }
+
+    private Optional<Expression> subqueryOf(Scalar leaf) {
         String attribute = table.attribute(leaf);
         for (int i = 0; i < subqueries.size(); i++) {
             if (name(i).equals(attribute)) {
-                return Optional.of(columns.computeIfAbsent(subqueries.get(i), this::describe));
+                return Optional.of(subqueries.get(i));
             }
         }
         return Optional.empty();
@@ -155,10 +191,13 @@ final class WriteScope extends ForwardingScope {
 
     /** The columns that an item has in the query of the write. */
     List<ColumnDescription> columns(SelectItem item) {
+        return query(item).columns();
+    }
+
+    private BoundRelation.Query query(SelectItem item) {
         return new RelationBinder(binding)
                 .statement(written.query(List.of(item), Optional.empty()))
-                .query()
-                .columns();
+                .query();
     }
 
     @Override

@@ -127,9 +127,14 @@ public final class QueryException extends RuntimeException {
         return getCause() instanceof StoreException refusal && refusal.code() == ErrorCode.ACCESS_DENIED;
     }
 
+    /** Whether an expression has failed for its values, as a division by zero does. */
+    public boolean isOfValue() {
+        return code.sqlState().startsWith("22");
+    }
+
     /** Whether the values of one row have caused it, so that other rows may succeed. */
     public boolean isOfRow() {
-        return code.sqlState().startsWith("22")
+        return isOfValue()
                 || code.sqlState().startsWith("23")
                 || code == QueryErrorCode.TYPE_MISMATCH
                 || code == QueryErrorCode.GENERATED_COLUMN;

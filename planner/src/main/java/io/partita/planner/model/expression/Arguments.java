@@ -295,6 +295,11 @@ public record Arguments(
         return new Arguments(values, longer, more, now, zone, subqueries, stopCheck, stages, candidates, execution);
     }
 
+    /** Whether a join or the query around a subquery has given values. */
+    public boolean hasOuterValues() {
+        return !batch.isEmpty();
+    }
+
     /** The value of a slot: NULL if it was bound to SQL NULL. */
     public AttributeValue get(int slot) {
         if (slot < 0) {

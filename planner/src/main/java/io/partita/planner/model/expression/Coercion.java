@@ -55,6 +55,11 @@ public enum Coercion implements ScalarFunction {
     }
 
     @Override
+    public boolean canFail() {
+        return false;
+    }
+
+    @Override
     public String symbol() {
         return name();
     }

@@ -22,6 +22,11 @@ public enum FoldedCase implements ScalarFunction {
     }
 
     @Override
+    public boolean canFail() {
+        return false;
+    }
+
+    @Override
     public String symbol() {
         return "fold";
     }

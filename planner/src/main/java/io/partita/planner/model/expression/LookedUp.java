@@ -76,18 +76,7 @@ public enum LookedUp implements ScalarFunction {
                 : call;
         return comparison.equals(call)
                 ? conjunct
-                : Objects.requireNonNullElse(
-                        againstValues(comparison, value -> value.isConstant() && !mayFail(value)), conjunct);
-    }
-
-    /** A key is computed before any condition is tested, also one that would have prevented a division by zero or a wrong cast. */
-    public static boolean mayFail(Scalar value) {
-        return value.has(part -> part instanceof Scalar.Call call
-                && (call.function() == ScalarFunctions.DIVIDE
-                        || call.function() == ScalarFunctions.REMAINDER
-                        || call.function() == ScalarFunctions.CAST)
-                && call.has(each -> each instanceof Scalar.Column
-                        || (each instanceof Scalar.Argument argument && argument.slot() < 0)));
+                : Objects.requireNonNullElse(againstValues(comparison, Scalar::isConstant), conjunct);
     }
 
     /** A comparison whose first operand is the only one that is no value, or null if it has no such form. */
@@ -139,6 +128,7 @@ public enum LookedUp implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        return Scalar.Outer.of((Scalar.Argument) operands.get(0)).evaluate(row, arguments);
+        return Attempt.outcome(
+                Scalar.Outer.of((Scalar.Argument) operands.get(0)).evaluate(row, arguments));
     }
 }

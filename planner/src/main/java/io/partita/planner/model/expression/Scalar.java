@@ -4,6 +4,7 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.ListValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
@@ -70,9 +71,22 @@ public sealed interface Scalar {
         return has(part -> part instanceof Call call && call.function().isVolatile());
     }
 
-    /** Whether this is a predicate that is true for the row, not false or unknown. */
+    /** Whether it can fail for some rows and not for others. */
+    default boolean canFail() {
+        return has(part ->
+                part instanceof Call call && call.function().canFail() && (!call.isConstant() || LookedUp.isIn(call)));
+    }
+
+    /** Whether this is a predicate that is true for the row, not false or unknown. A conjunct does not fail for a row that another one excludes. */
     default boolean isTrue(Row row, Arguments arguments) {
-        return Truth.isTrue(evaluate(row, arguments));
+        try {
+            return Truth.isTrue(evaluate(row, arguments));
+        } catch (QueryException failure) {
+            if (failure.isOfValue() && !SubqueryFunction.isIn(this) && Exclusion.excludes(this, row, arguments)) {
+                return false;
+            }
+            throw failure;
+        }
     }
 
     default boolean isTrue(Item item, Arguments arguments) {

@@ -29,6 +29,16 @@ public interface ScalarFunction {
         return false;
     }
 
+    /** Whether it fails for some values of a row. A plan then must not fail for a row that a condition excludes. */
+    default boolean canFail() {
+        return true;
+    }
+
+    /** Whether it may leave an operand after the first one unevaluated, as CASE does. */
+    default boolean isConditional() {
+        return false;
+    }
+
     /** Returns the type of every result, or null if the binder has to derive it from the operands. */
     default @Nullable SqlType resultType() {
         return null;

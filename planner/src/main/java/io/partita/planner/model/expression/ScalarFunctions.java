@@ -106,6 +106,31 @@ public enum ScalarFunctions implements ScalarFunction {
         return evaluation.of(operands, row, arguments);
     }
 
+    @Override
+    public boolean canFail() {
+        return switch (this) {
+            case EQUAL,
+                    NOT_EQUAL,
+                    EQUAL_EXACT,
+                    NOT_EQUAL_EXACT,
+                    LESS,
+                    LESS_OR_EQUAL,
+                    GREATER,
+                    GREATER_OR_EQUAL,
+                    BETWEEN,
+                    IN,
+                    IN_EXACT -> false;
+            case AND, OR, NOT, IS_TRUE, IS_NULL, IS_NULL_EXACT, IS_MISSING, CASE, COALESCE, NULLIF -> false;
+            case HAS_TYPE, BEGINS_WITH, CONTAINS, SIZE, STEP, TRY_CAST, TIME_ORDER, TIME_FORM -> false;
+            default -> true;
+        };
+    }
+
+    @Override
+    public boolean isConditional() {
+        return this == CASE || this == COALESCE;
+    }
+
     /** A call of this function. */
     public Scalar of(Scalar... operands) {
         return new Scalar.Call(this, List.of(operands));

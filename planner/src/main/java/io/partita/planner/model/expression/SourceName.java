@@ -48,6 +48,11 @@ public record SourceName(String name) implements ScalarFunction {
     }
 
     @Override
+    public boolean canFail() {
+        return false;
+    }
+
+    @Override
     public String symbol() {
         return "named";
     }

@@ -115,6 +115,11 @@ public enum UntypedText implements ScalarFunction {
     }
 
     @Override
+    public boolean canFail() {
+        return false;
+    }
+
+    @Override
     public String symbol() {
         return "untyped";
     }

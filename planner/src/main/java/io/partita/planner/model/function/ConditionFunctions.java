@@ -12,17 +12,17 @@ final class ConditionFunctions {
                     "the second if the first is NULL",
                     ScalarFunctions.COALESCE,
                     "NVL"),
-            free(
+            choice(
                     "NVL2(value ANY, then T, otherwise T) T",
                     "the second if the first is not NULL, or else the third",
                     Choices::ifKnown),
             operator("NULLIF(value T, other T) T", "NULL if both are equal, or else the first", ScalarFunctions.NULLIF),
-            free(
+            choice(
                     "IIF(condition BOOLEAN, then T, otherwise T) T",
                     "the second if the condition is true, or else the third",
                     Choices::ifTrue,
                     "IF"),
-            free(
+            choice(
                     "DECODE(value ANY, candidate ANY, result ANY, ...) ANY",
                     "the result after the first candidate that equals the value, NULL equal to NULL, or else the last"
                             + " alone",
@@ -41,6 +41,11 @@ final class ConditionFunctions {
     private static NamedFunction operator(
             String signature, String description, ScalarFunctions operator, String... aliases) {
         return NamedFunction.operator(Theme.CONDITION, signature, description, operator, aliases);
+    }
+
+    private static NamedFunction choice(
+            String signature, String description, LibraryFunction.Choice body, String... aliases) {
+        return free(signature, description, body, aliases);
     }
 
     private static NamedFunction free(

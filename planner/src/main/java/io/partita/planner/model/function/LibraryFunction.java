@@ -71,6 +71,11 @@ public final class LibraryFunction implements ScalarFunction {
         return signature;
     }
 
+    @Override
+    public boolean isConditional() {
+        return body instanceof Choice;
+    }
+
     boolean isStrict() {
         return strict;
     }
@@ -166,6 +171,10 @@ public final class LibraryFunction implements ScalarFunction {
         @Nullable
         AttributeValue of(Inputs inputs);
     }
+
+    /** A body that evaluates only the operands that it needs. */
+    @FunctionalInterface
+    interface Choice extends FreeBody {}
 
     /** The value of a function that evaluates its operands itself; null for MISSING. */
     @FunctionalInterface

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression.ComparisonOperator;
 import io.partita.parser.syntax.Expression.Quantifier;
 import io.partita.planner.bind.bound.BoundField;
 import io.partita.planner.bind.bound.BoundRelation;
+import io.partita.planner.bind.bound.FallibleQueries;
 import io.partita.planner.bind.expression.ComparisonFunctions;
 import io.partita.planner.model.expression.AggregateFunction;
 import io.partita.planner.model.expression.OnlyValue;
@@ -19,6 +20,7 @@ import io.partita.planner.optimize.algebra.node.StandardOperators;
 import io.partita.planner.optimize.algebra.node.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -33,6 +35,7 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Scalars over the fields of a SELECT as Calcite's expressions, subqueries among them. */
 final class BlockExpressions {
@@ -41,6 +44,17 @@ final class BlockExpressions {
 
     private final BlockTree block;
     private final SubqueryStrategy subqueries;
+
+    private final Guard guard;
+
+    /** What decides for which rows an expression is evaluated. */
+    private enum Guard {
+        NONE,
+        /** An earlier operand of AND or OR. SQL leaves their order open, but programs test a value of the row in this way. */
+        OPERAND,
+        /** CASE and its like. */
+        BRANCH
+    }
 
     /** What is between an expression and the place where it stands. */
     private enum SubqueryPlace {
@@ -55,8 +69,26 @@ final class BlockExpressions {
     }
 
     BlockExpressions(BlockTree block, SubqueryStrategy subqueries) {
+        this(block, subqueries, Guard.NONE);
+    }
+
+    private BlockExpressions(BlockTree block, SubqueryStrategy subqueries, Guard guard) {
+        this.guard = guard;
         this.block = block;
         this.subqueries = subqueries;
+    }
+
+    private BlockExpressions under(Guard further) {
+        return guard.compareTo(further) >= 0 ? this : new BlockExpressions(block, subqueries, further);
+    }
+
+    /** The operand of an aggregate. Its subqueries run before the FILTER is applied, unless a CASE repeats that. */
+    RexNode filtered(Scalar operand, @Nullable Scalar filter) {
+        boolean needsCase = filter != null
+                && !filter.isVolatile()
+                && operand.has(part -> part instanceof Scalar.Column column
+                        && FallibleQueries.canFailWithin(block.field(column.index())));
+        return toRex(needsCase ? ScalarFunctions.CASE.of(filter, operand) : operand);
     }
 
     List<RexNode> toRex(List<Scalar> scalars) {
@@ -85,20 +117,22 @@ final class BlockExpressions {
         }
         SqlOperator standard = StandardOperators.of(call);
         if (standard == null) {
-            boolean decides = call.function() == ScalarFunctions.CASE || call.function() == ScalarFunctions.COALESCE;
+            boolean decides = call.function().isConditional();
             SubqueryPlace inside =
                     decides || place == SubqueryPlace.PERHAPS ? SubqueryPlace.PERHAPS : SubqueryPlace.OPERAND;
             RelDataType type = PredicateKinds.isPredicate(call) ? Types.TRUTH : Types.ANY;
-            List<RexNode> operands = call.operands().stream()
-                    .map(operand -> toRex(operand, inside))
+            List<RexNode> operands = IntStream.range(0, call.operands().size())
+                    .mapToObj(i -> under(decides && i > 0 ? Guard.BRANCH : Guard.NONE)
+                            .toRex(call.operands().get(i), inside))
                     .toList();
             return block.rex().makeCall(type, ScalarOperator.of(call.function()), operands);
         }
         boolean connects = place == SubqueryPlace.CONJUNCT && call.function() != ScalarFunctions.AND;
         SubqueryPlace below = connects ? SubqueryPlace.CONNECTED : place;
         List<RexNode> operands = StandardOperators.takesConditions(standard)
-                ? call.operands().stream()
-                        .map(operand -> condition(operand, below))
+                ? IntStream.range(0, call.operands().size())
+                        .mapToObj(i -> under(i > 0 && below != SubqueryPlace.CONJUNCT ? Guard.OPERAND : Guard.NONE)
+                                .condition(call.operands().get(i), below))
                         .toList()
                 : toRex(call.operands());
         return block.rex().makeCall(Types.TRUTH, standard, operands);
@@ -141,7 +175,18 @@ final class BlockExpressions {
     private RexNode field(BoundField field, SubqueryPlace place) {
         if (field instanceof BoundField.Outer outer) {
             return block.outer(outer);
-        } else if (field instanceof BoundField.Value value) {
+        } else if (guard == Guard.BRANCH
+                ? FallibleQueries.canFailWithin(field)
+                : guard == Guard.OPERAND && FallibleQueries.canFailForOuterRow(field)) {
+            // A join would evaluate the subquery for all rows.
+            block.tree().planner().noteGuardedSubquery();
+            return new BlockExpressions(block, SubqueryStrategy.ROW_BY_ROW, guard).planned(field, place);
+        }
+        return planned(field, place);
+    }
+
+    private RexNode planned(BoundField field, SubqueryPlace place) {
+        if (field instanceof BoundField.Value value) {
             return value(value, place);
         } else if (field instanceof BoundField.Rows rows) {
             return executed(field, rows.query(), Form.ROWS);
@@ -165,8 +210,7 @@ final class BlockExpressions {
         RelNode rows = subqueries == SubqueryStrategy.ROW_BY_ROW ? null : joined(value.query());
         boolean isExecuted = rows == null
                 || isPlannedApart(rows, subqueries == SubqueryStrategy.OF_CONDITIONS)
-                || (place == SubqueryPlace.PERHAPS
-                        && !isOneRow(rows)
+                || ((guard == Guard.BRANCH || (place == SubqueryPlace.PERHAPS && !isOneRow(rows)))
                         && RelOptUtil.getVariablesUsed(rows).isEmpty());
         return isExecuted ? executed(value, value.query(), Form.VALUE) : onlyValue(rows);
     }

@@ -51,7 +51,7 @@ final class GroupCalls {
     org.apache.calcite.rel.core.AggregateCall call(AggregateCall call, List<RexNode> columns) {
         List<Integer> operands = new ArrayList<>();
         for (Scalar operand : call.operands()) {
-            operands.add(BlockTree.add(values.toRex(operand), columns));
+            operands.add(BlockTree.add(values.filtered(operand, call.filter()), columns));
         }
         int filter = call.filter() == null ? -1 : BlockTree.add(values.truth(call.filter()), columns);
         List<AggregateOperator.Direction> order = new ArrayList<>();

@@ -17,11 +17,13 @@ enum OwnPlan {
     /** A value in a condition that reads nothing of the query around it. A key can then follow it like a parameter. */
     OF_BOUNDS,
     /** A subquery that reads the rows around it. A join may read those twice, and all partners although the subquery takes only the first. */
-    OF_CORRELATED;
+    OF_CORRELATED,
+    /** A guarded subquery, which must not become a join. It reads a range for each row around it, as that join could, and does not hold its table. */
+    OF_RANGES;
 
     /** Whether the statement is worth another planning. */
     boolean mayImprove(Estimator estimator) {
-        return !estimator.isPlain() && (this == OF_BOUNDS || estimator.hasSamples());
+        return !estimator.isPlain() && (this != OF_CORRELATED || estimator.hasSamples());
     }
 
     /** Whether the plan in which these subqueries are executed is better than one of so many units. */
@@ -29,16 +31,29 @@ enum OwnPlan {
         if (this == OF_BOUNDS) {
             return RowTree.accesses(plan).stream().anyMatch(access -> follows(access, LookedUp::hasSubquery));
         }
-        if (!(plan instanceof RowNode.WithSubqueries with)) {
+        if (!(plan instanceof RowNode.WithSubqueries)) {
             return false;
         }
-        List<TableAccess> repeated = with.subqueries().stream()
-                .filter(each -> !each.outer().isEmpty())
-                .flatMap(each -> RowTree.accesses(each.query()).stream())
-                .toList();
+        List<TableAccess> repeated = repeated(plan);
         boolean isSafer = repeated.stream().anyMatch(access -> avoidsSkew(access, estimator));
         return (isSafer ? units < 2 * unitsOfJoins : 2 * units < unitsOfJoins)
                 && repeated.stream().allMatch(access -> follows(access, LookedUp::isIn));
+    }
+
+    private static List<TableAccess> repeated(RowNode plan) {
+        return plan instanceof RowNode.WithSubqueries with
+                ? with.subqueries().stream()
+                        .filter(each -> !each.outer().isEmpty())
+                        .flatMap(each -> RowTree.accesses(each.query()).stream())
+                        .toList()
+                : List.of();
+    }
+
+    /** The items that the correlated subqueries read in so many runs. A table whose key follows no outer value is read once. */
+    static double items(RowNode plan, double runs) {
+        return repeated(plan).stream()
+                .mapToDouble(access -> access.estimate().items() * (follows(access, LookedUp::isIn) ? runs : 1))
+                .sum();
     }
 
     /** Whether a limit ends a read of which a join would take all rows, also those of a common value. */

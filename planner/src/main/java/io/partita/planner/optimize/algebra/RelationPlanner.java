@@ -62,8 +62,9 @@ public final class RelationPlanner {
     /** The query of the statement, and how many of its rows are taken; null for all. */
     private record WantedRows(BoundRelation query, @Nullable Long taken) {}
 
-    /** A plan of the statement, and its expected read units. */
-    private record WeighedPlan(RowNode rows, double units, CommonPlans commonPlans, List<OwnPlan> offered) {}
+    /** A plan of the statement, its expected read units, and how often its correlated subqueries run. */
+    private record WeighedPlan(
+            RowNode rows, double units, double runs, CommonPlans commonPlans, List<OwnPlan> offered) {}
 
     /** What is planned apart from the query that uses it. */
     private record Apart(Set<CommonIdentity> computedOnce, Set<OwnPlan> subqueries) {}
@@ -130,11 +131,13 @@ public final class RelationPlanner {
         Set<OwnPlan> own = Set.of();
         for (OwnPlan kind : OwnPlan.values()) {
             if (inline.offered().contains(kind)
-                    && inline.offered().size() <= MOST_WEIGHED_SUBQUERIES
+                    && (kind == OwnPlan.OF_RANGES || inline.offered().size() <= MOST_WEIGHED_SUBQUERIES)
                     && kind.mayImprove(estimator)) {
                 Set<OwnPlan> more = Stream.concat(own.stream(), Stream.of(kind)).collect(Collectors.toSet());
                 WeighedPlan other = weighed(wanted, readsOnce, new Apart(once, more), estimator, options);
-                if (kind.improves(other.rows(), other.units(), best.units(), estimator)) {
+                if (kind == OwnPlan.OF_RANGES
+                        ? OwnPlan.items(other.rows(), other.runs()) < OwnPlan.items(best.rows(), best.runs())
+                        : kind.improves(other.rows(), other.units(), best.units(), estimator)) {
                     best = other;
                     own = more;
                 }
@@ -157,11 +160,13 @@ public final class RelationPlanner {
 
     private WeighedPlan statement(WantedRows wanted) {
         Converted rows = convert(wanted.query(), null, false, wanted.taken());
+        double runs = OwnPlan.runs(rows.node(), rows.rows());
         return new WeighedPlan(
                 subqueries.isEmpty()
                         ? rows.node()
                         : new RowNode.WithSubqueries(rows.node(), List.copyOf(subqueries.values()), fallback),
-                units + unitsOfRun * OwnPlan.runs(rows.node(), rows.rows()) + rows.units(),
+                units + unitsOfRun * runs + rows.units(),
+                runs,
                 commonPlans,
                 offered);
     }
@@ -182,7 +187,8 @@ public final class RelationPlanner {
                         new LeafAccess(
                                 estimator,
                                 options,
-                                isRepeated && (around == null || !names(around).isEmpty())),
+                                isRepeated && (around == null || !names(around).isEmpty()),
+                                ownPlans.contains(OwnPlan.OF_RANGES)),
                         LookedUpSubtrees.outermost(
                                 estimator, options, names(around).size()))
                 .convert(ready, taken);
@@ -220,6 +226,12 @@ public final class RelationPlanner {
     boolean plansApart(OwnPlan kind) {
         offered.add(kind);
         return ownPlans.contains(kind);
+    }
+
+    /** Statistics decide whether such a subquery reads ranges or holds its table. */
+    void noteGuardedSubquery() {
+        estimator.noteChoice();
+        offered.add(OwnPlan.OF_RANGES);
     }
 
     int nextNumber() {

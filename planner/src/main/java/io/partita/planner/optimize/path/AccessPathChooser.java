@@ -11,6 +11,7 @@ import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.constraint.SessionClock;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.expression.LookedUp;
@@ -269,7 +270,7 @@ public final class AccessPathChooser {
                                 .limit(estimator.hasSample(request.table()) ? 1 : MOST_RIVALS)
                                 .map(path -> others.choice(path, List.of(), false))
                                 .toList(),
-                PredicateSimplifier.conjunction(request.conjuncts()));
+                PredicateSimplifier.conjunction(Exclusion.safeFirst(request.conjuncts())));
     }
 
     /** The paths by the key of a target. A range is among them if it does more than the queries. */

@@ -30,7 +30,8 @@ public final class TableReader {
      *     store fails
      */
     public static Cursor<Item> open(TableAccess planned, ReadContext context, Demand demand) {
-        TableAccess access = OptionalBounds.applied(planned, context.arguments());
+        TableAccess access =
+                FailedBounds.applied(OptionalBounds.applied(planned, context.arguments()), context.arguments());
         AccessPath path = access.path();
         AccessRead read = new AccessRead(access, context, context.metered(access, demand), demand);
         if (isOfOtherSegment(access)) {
@@ -68,7 +69,8 @@ public final class TableReader {
     }
 
     /** How many items there are; the engine counts them, or knows, where nothing has to be looked at here. */
-    public static long count(TableAccess access, ReadContext context, Demand demand) {
+    public static long count(TableAccess planned, ReadContext context, Demand demand) {
+        TableAccess access = FailedBounds.applied(planned, context.arguments());
         AccessRead read =
                 new AccessRead(access, context, context.metered(access, demand.ofAllItems()), demand.ofAllItems());
         OptionalLong stored = StoredCount.of(read);
@@ -104,7 +106,8 @@ public final class TableReader {
 
     /** Whether {@link #open(TableAccess, ReadContext, Demand, PageWork)} can read an access, and that is worth it. */
     public static boolean takesWork(TableAccess access, ReadContext context, boolean keepsOrder) {
-        if (access.path().rival() != null) {
+        if (access.path().rival() != null
+                || !FailedBounds.applied(access, context.arguments()).equals(access)) {
             return false;
         } else if (access.path() instanceof SegmentedScan scan) {
             return !scan.fetchesItems();

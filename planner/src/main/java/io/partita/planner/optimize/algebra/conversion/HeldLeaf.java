@@ -1,13 +1,18 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.planner.model.expression.Attempt;
+import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.plan.RowNode;
 import io.partita.planner.model.predicate.AttributePaths;
+import io.partita.planner.model.predicate.Pushable;
 import io.partita.planner.optimize.algebra.node.ItemsRel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * A table that a subquery would scan for each row around it, taken apart into what is read once and what is asked of it each
@@ -22,7 +27,8 @@ import java.util.List;
 record HeldLeaf(
         ConvertedRelation.Leaf leaf, List<Scalar> fields, List<Scalar> keys, List<Scalar> values, List<Scalar> above) {
 
-    static HeldLeaf of(ConvertedRelation.Leaf leaf, List<Scalar> conjuncts) {
+    /** @param narrowing the conjuncts that a key of the table follows */
+    static HeldLeaf of(ConvertedRelation.Leaf leaf, List<Scalar> conjuncts, Set<Scalar> narrowing) {
         List<Scalar> same = new ArrayList<>();
         List<Scalar> keys = new ArrayList<>();
         List<Scalar> values = new ArrayList<>();
@@ -33,6 +39,16 @@ record HeldLeaf(
             } else if (!isEquality(conjunct, keys, values)) {
                 above.add(conjunct);
             }
+        }
+        List<Scalar> ofOuter =
+                conjuncts.stream().filter(Exclusion::precedesItem).toList();
+        values.replaceAll(value -> Exclusion.guarded(value, ofOuter));
+        if (same.size() < conjuncts.size()) {
+            // The table is read before the conditions on the outer row exclude any of its items.
+            Predicate<Scalar> isEarly =
+                    each -> each.canFail() && !each.isVolatile() && !Pushable.test(each) && !narrowing.contains(each);
+            same.stream().filter(isEarly).forEach(above::add);
+            same.replaceAll(each -> isEarly.test(each) ? Attempt.CONDITION.of(each) : each);
         }
         above.addAll(leaf.subqueries());
         List<Scalar> read = new ArrayList<>(leaf.fields());
@@ -74,7 +90,7 @@ record HeldLeaf(
      */
     ConvertedRelation.Rows rows(ConvertedRelation.Rows read) {
         RowNode node = new RowNode.Held(read.node(), keys, values);
-        for (Scalar condition : above) {
+        for (Scalar condition : Exclusion.safeFirst(above)) {
             node = new RowNode.Qualify(node, condition);
         }
         return new ConvertedRelation.Rows(node, fields, read.rows(), read.units());

@@ -65,6 +65,7 @@ public final class LeafAccess {
     private final Estimator estimator;
     private final SessionOptions options;
     private final boolean repeated;
+    private final boolean repeatsRanges;
     private boolean avoidsScans;
 
     /** The search for the order of joins asks for the same paths many times. */
@@ -76,8 +77,10 @@ public final class LeafAccess {
      * Chooses paths of one query.
      *
      * @param repeated whether the query is executed for each row of another, so that no table should be scanned by it
+     * @param repeatsRanges whether such a query reads a range between outer values each time
      */
-    public LeafAccess(Estimator estimator, SessionOptions options, boolean repeated) {
+    public LeafAccess(Estimator estimator, SessionOptions options, boolean repeated, boolean repeatsRanges) {
+        this.repeatsRanges = repeatsRanges;
         this.estimator = estimator;
         this.options = options;
         this.repeated = repeated;
@@ -85,7 +88,7 @@ public final class LeafAccess {
 
     /** For a subtree that a join looks up. It would repeat a scan for each batch, however small the table is. */
     static LeafAccess ofLookups(Estimator estimator, SessionOptions options) {
-        LeafAccess leaves = new LeafAccess(estimator, options, false);
+        LeafAccess leaves = new LeafAccess(estimator, options, false, false);
         leaves.avoidsScans = estimator.hasSamples();
         return leaves;
     }
@@ -107,7 +110,8 @@ public final class LeafAccess {
 
     ConvertedRelation.Rows rows(ConvertedRelation.Leaf leaf, AccessChoice choice) {
         if (isHeld(leaf, choice)) {
-            HeldLeaf held = HeldLeaf.of(leaf, conjuncts(leaf));
+            HeldLeaf held = HeldLeaf.of(
+                    leaf, conjuncts(leaf), choice.estimate().cardinality().narrowing());
             return held.rows(read(held.leaf(), choose(held.leaf(), List.of())));
         }
         return read(leaf, choice);
@@ -132,6 +136,8 @@ public final class LeafAccess {
         return repeated
                 && choice.path().reach() != Reach.EQUALITY
                 && !choice.departure().replacesKeys()
+                && !(repeatsRanges
+                        && choice.estimate().cardinality().narrowing().stream().anyMatch(LookedUp::isIn))
                 && (choice.presorted() == 0
                         || !leaf.subqueries().isEmpty()
                         || !choice.estimate()

@@ -1,5 +1,7 @@
 package io.partita.planner.optimize.algebra.conversion;
 
+import io.partita.planner.model.expression.Attempt;
+import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
@@ -132,17 +134,29 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
                 .further()
                 .apply(Stream.concat(ConvertedRelation.columns(outer.fields().size()).stream(), leaf.fields().stream())
                         .toList());
-        return PredicateSimplifier.conjunctsOf(predicate).stream()
-                .filter(each -> each instanceof Scalar.Call
-                        && !each.isVolatile()
-                        && !LookedUp.mayFail(each)
-                        && !SubqueryFunction.isIn(each))
+        List<Scalar> conjuncts = PredicateSimplifier.conjunctsOf(predicate);
+        List<Scalar> ofOuter =
+                conjuncts.stream().filter(Exclusion::precedesItem).toList();
+        return conjuncts.stream()
+                .filter(each -> each instanceof Scalar.Call && !each.isVolatile() && !SubqueryFunction.isIn(each))
                 .map(each -> LookedUp.againstValues(
                         (Scalar.Call) each,
                         side -> !side.has(
                                 part -> part instanceof Scalar.Attribute || part instanceof Scalar.WholeItem)))
                 .filter(each -> each != null && !each.operands().get(0).has(Scalar.Column.class::isInstance))
+                .map(each -> attempted(each, ofOuter))
                 .toList();
+    }
+
+    /** The values are computed before the join tests any pair. A failed bound leaves its range open, but an equality needs its value. */
+    private static Scalar.Call attempted(Scalar.Call comparison, List<Scalar> ofOuter) {
+        Stream<Scalar> values = comparison.operands().stream()
+                .skip(1)
+                .map(value -> Exclusion.guarded(value, ofOuter))
+                .map(value -> comparison.function() == ScalarFunctions.EQUAL ? value : Attempt.BOUND.of(value));
+        return new Scalar.Call(
+                comparison.function(),
+                Stream.concat(Stream.of(comparison.operands().get(0)), values).toList());
     }
 
     /** A value that the key does not follow would only make a batch read one range several times, so the path is chosen again without it. */

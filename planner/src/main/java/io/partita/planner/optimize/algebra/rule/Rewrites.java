@@ -69,7 +69,7 @@ public final class Rewrites {
 
     /** Moves conditions down to the tables, and drops the columns that are not needed. */
     public static RelNode reduced(RelNode tree, RelBuilder builder) {
-        return pushedDown(trimmed(run(CONDITIONS, tree), builder));
+        return pushedDown(trimmed(run(CONDITIONS, tree), builder).accept(new GuardedJoinKeys()));
     }
 
     /** The same tree with its conditions as near to the tables as they go. */
