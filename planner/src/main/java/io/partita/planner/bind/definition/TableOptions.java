@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 /** The options of WITH (…). */
 final class TableOptions {
     private static final List<Choice> CHOICES = List.of(
-            new Choice("scan", "partita:scan", List.of("reject", "warn", "allow")),
+            new Choice("scan", TableTraits.SCAN_TAG, List.of("reject", "warn", "allow")),
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice("constraints", GatedTables.OPTION, List.of("sql", GatedTables.ALWAYS)),
             new Choice(TableTraits.UNIQUE_INDEXES_OPTION, TableTraits.UNIQUE_INDEXES_TAG, List.of("true", "false")),

@@ -8,6 +8,7 @@ import io.partita.planner.bind.bound.BoundHints;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.PathRules;
 import io.partita.planner.model.plan.AccessHints;
@@ -24,8 +25,6 @@ public final class HintBinder {
     private static final int SCANNED_BYTES = 1_024;
 
     /** The tag of a table that holds its scan policy. */
-    private static final String SCAN_TAG = "partita:scan";
-
     private static final int MOST_SEGMENTS = 1_000_000;
 
     private final Binding binding;
@@ -97,8 +96,7 @@ public final class HintBinder {
     }
 
     private static @Nullable ScanPolicy tablePolicy(SqlTable table) {
-        String tag = table.description().definition().tags().get(SCAN_TAG);
-        return tag == null ? null : policy(tag);
+        return TableTraits.scanPolicy(table.definition()).orElse(null);
     }
 
     /** The policy of this name, or null if there is none. */

@@ -12,12 +12,18 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.execute.query.read.MeteredStore;
 import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.query.read.ScanPace;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.path.ScanCost;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.statistics.SampledRows;
 import io.partita.planner.model.statistics.StatisticsCache;
 import java.time.Duration;
@@ -28,7 +34,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Executes ANALYZE. Scripts of other databases end with it, so a table that is missing or forbidden gives only a warning. */
+/** Executes ANALYZE. Scripts of other databases end with it, so a table that is missing or forbidden gives only a warning. Without names, it also keeps to the scan policy, and skips a throttled table. */
 public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSource clock) {
     /** The read units for one table of a store that keeps no statistics. */
     private static final double BUDGET_UNITS = 500;
@@ -40,7 +46,12 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     public void run(Plan.Analyzing plan) {
-        List<Identifier> names = plan.tables().isEmpty()
+        boolean isOfAll = plan.tables().isEmpty();
+        ScanPace pace = new ScanPace(
+                context.execution().options().scanUnitsPerSecond(),
+                context.workers().pause(),
+                context.execution());
+        List<Identifier> names = isOfAll
                 ? catalog.tableNames().stream()
                         .filter(name -> !SystemTable.contains(name))
                         .map(name -> new Identifier(name, true, Position.NONE))
@@ -48,10 +59,11 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
                 : plan.tables();
         for (Identifier name : names) {
             try {
-                analyze(catalog.fresh(catalog.table(name)));
+                analyze(catalog.fresh(catalog.table(name)), isOfAll, pace);
             } catch (QueryException failure) {
                 context.execution().checkRunning();
-                if (failure.getCause() instanceof StoreException
+                if (failure.getCause() instanceof StoreException cause
+                        && !(isOfAll && cause.code() == ErrorCode.THROTTLED)
                         && !failure.isDenial()
                         && failure.code() != QueryErrorCode.UNKNOWN_TABLE) {
                     throw failure;
@@ -64,14 +76,14 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
         }
     }
 
-    private void analyze(SqlTable table) {
+    private void analyze(SqlTable table, boolean isOfAll, ScanPace pace) {
         try {
             context.execution().apply(() -> renewed(table.name()));
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.NOT_SUPPORTED) {
                 throw QueryException.of(failure);
             }
-            catalog.statistics().keepOwn(table.name(), sample(table));
+            catalog.statistics().keepOwn(table.name(), sample(table, budget(table, isOfAll), pace));
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw QueryException.of(
@@ -92,13 +104,29 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
         return latest;
     }
 
+    /** The read units for the sample of a table. The samples of one statement count together. */
+    private double budget(SqlTable table, boolean isOfAll) {
+        SessionOptions options = context.execution().options();
+        double spent = context.execution().tally().consumed().readUnits();
+        double budget =
+                options.maxReadUnits() > 0 ? Math.min(BUDGET_UNITS, options.maxReadUnits() - spent) : BUDGET_UNITS;
+        if (!isOfAll || TableTraits.scanPolicy(table.definition()).orElse(options.scanPolicy()) != ScanPolicy.REJECT) {
+            return budget;
+        } else if (spent >= options.scanLimitUnits()) {
+            throw new QueryException(
+                    QueryErrorCode.SCAN_REFUSED,
+                    "its sample needs a scan, for which scanLimitUnits leaves no read units; raise the limit, or name the table");
+        }
+        Double minute = ScanCost.of(new AccessPath.SegmentedScan(table, null, SEGMENTS, false), table, false)
+                .minute();
+        return Math.min(minute == null ? budget : Math.min(budget, minute), options.scanLimitUnits() - spent);
+    }
+
     /** Reads the segments of a scan in turns, until they end or the budget is spent. */
-    private TableStatistics sample(SqlTable table) {
+    private TableStatistics sample(SqlTable table, double budget, ScanPace pace) {
         Execution execution = context.execution();
-        double allowed = execution.options().maxReadUnits();
-        double budget = allowed > 0
-                ? Math.min(BUDGET_UNITS, allowed - execution.tally().consumed().readUnits())
-                : BUDGET_UNITS;
+        double perSecond = execution.options().scanUnitsPerSecond();
+        double ofPage = Math.min(budget / SEGMENTS, perSecond > 0 ? perSecond : budget);
         RowSampler sampler = new RowSampler(table.definition());
         Deque<ScanRequest> open = IntStream.range(0, SEGMENTS)
                 .mapToObj(segment -> new ScanRequest(table.name(), null, segment, SEGMENTS, ReadOptions.DEFAULT))
@@ -106,8 +134,10 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
         MeteredStore store = new MeteredStore(context.store(), execution, 0);
         for (double spent = 0; !open.isEmpty() && spent < budget; ) {
             ScanRequest request = open.poll();
-            double items = (double) sampler.seen() / Math.max(1, spent) * Math.min(budget / SEGMENTS, budget - spent);
+            double items = (double) sampler.seen() / Math.max(1, spent) * Math.min(ofPage, budget - spent);
+            pace.await();
             Page page = store.scan(request.withOptions(request.options().withLimit((int) Math.max(1, items))));
+            pace.read(page);
             page.items().forEach(sampler::add);
             spent += Math.max(LEAST_UNITS, page.consumed().readUnits());
             if (page.lastKey() != null) {

@@ -5,9 +5,12 @@ import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.model.expression.Hidden;
+import io.partita.planner.model.session.SessionOptions.ScanPolicy;
 import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The kind of a table and whether it is closed, as the options of its schema record them. Their names do not begin with {@code partita:},
@@ -52,7 +55,16 @@ public final class TableTraits {
 
     public static final String UNIQUE_INDEXES_TAG = "partita.unique_indexes";
 
+    public static final String SCAN_TAG = "partita:scan";
+
     private TableTraits() {}
+
+    /** The scan policy that a table has for itself, if any. */
+    public static Optional<ScanPolicy> scanPolicy(TableDefinition table) {
+        return Stream.of(ScanPolicy.values())
+                .filter(policy -> policy.name().equalsIgnoreCase(table.tags().get(SCAN_TAG)))
+                .findFirst();
+    }
 
     /** Whether the UNIQUE constraints of a table with these options have indexes. */
     public static boolean indexesUniques(Map<String, String> options) {

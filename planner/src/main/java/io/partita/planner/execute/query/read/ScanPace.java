@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * long is waited as what was read before should have taken. The waiting is done in short steps, so that a statement can
  * be stopped.
  */
-final class ScanPace {
+public final class ScanPace {
 
     private final double unitsPerSecond;
     private final Workers.Pause pause;
@@ -28,7 +28,7 @@ final class ScanPace {
      *
      * @param unitsPerSecond 0 for as fast as possible
      */
-    ScanPace(double unitsPerSecond, Workers.Pause pause, Execution execution) {
+    public ScanPace(double unitsPerSecond, Workers.Pause pause, Execution execution) {
         this.unitsPerSecond = unitsPerSecond;
         this.pause = pause;
         this.execution = execution;
@@ -36,7 +36,7 @@ final class ScanPace {
     }
 
     /** Waits until the next page may be read. Those who wait do so one after another. */
-    void await() {
+    public void await() {
         if (bucket != null) {
             synchronized (this) {
                 Duration debt = bucket.debt();
@@ -47,7 +47,7 @@ final class ScanPace {
     }
 
     /** Takes note of what a page has consumed. */
-    void read(Page page) {
+    public void read(Page page) {
         if (bucket != null) {
             bucket.take(page.consumed().readUnits());
         }

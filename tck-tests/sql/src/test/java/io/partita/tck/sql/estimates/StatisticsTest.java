@@ -2,6 +2,9 @@ package io.partita.tck.sql.estimates;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.remote.doctored.AmazonImitation;
+import io.partita.engine.remote.doctored.Answer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,6 +23,13 @@ class StatisticsTest {
     private static final String LOG = """
             CREATE TABLE log (host INT, id INT, level TEXT, line TEXT, PRIMARY KEY (host, id), INDEX by_level (level))
             INSERT INTO log SELECT MOD(g, 2), g, CASE WHEN MOD(g, 10) = 0 THEN 'error' ELSE 'info' END, CONCAT('line ', g) FROM GENERATE_SERIES(1, 2400) g
+            """;
+
+    private static final String TWO_TABLES = """
+            CREATE TABLE busy (id INT PARTITION KEY)
+            CREATE TABLE calm (id INT PARTITION KEY)
+            INSERT INTO busy VALUES (1), (2)
+            INSERT INTO calm VALUES (1), (2), (3)
             """;
 
     private static List<String> shown(Client client, String column) throws SQLException {
@@ -51,6 +61,35 @@ class StatisticsTest {
             assertThat(shown(client, "rows")).containsOnly("2401");
             client.run("TRUNCATE log");
             assertThat(shown(client, "histogram")).containsOnly("");
+        }
+    }
+
+    @Test
+    void atAmazonAnalyzeWithoutNamesKeepsToTheScanPolicy() throws IOException, SQLException {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
+                Client client = new Client(amazon.url() + "&scanLimitUnits=0").script(TWO_TABLES);
+                Client limited = new Client(amazon.url() + "&scanLimitUnits=2")) {
+            assertThat(client.items("ANALYZE")).isZero();
+            assertThat(client.statement().getWarnings().getMessage()).contains("ANALYZE skips", "scanLimitUnits");
+            limited.run("ANALYZE");
+            assertThat(limited.consumed().readUnits()).isBetween(0.5, 2.0);
+            assertThat(client.items("ANALYZE busy")).isEqualTo(2);
+            client.run("ALTER TABLE calm SET (scan = 'allow')");
+            assertThat(client.items("ANALYZE")).isEqualTo(3);
+        }
+    }
+
+    @Test
+    @Tag("ci")
+    void atAmazonAnalyzeWithoutNamesSkipsAThrottledTable() throws IOException, SQLException {
+        try (AmazonImitation amazon = new AmazonImitation(table -> true, false);
+                Client client = new Client(amazon.url() + "&throttleTimeout=0").script(TWO_TABLES)) {
+            amazon.with(
+                    (request, service) -> request.is("Scan") && request.body().contains("busy")
+                            ? Answer.throttled()
+                            : service.apply(request));
+            assertThat(client.items("ANALYZE")).isEqualTo(3);
+            assertThat(client.statement().getWarnings().getMessage()).contains("ANALYZE skips \"busy\"");
         }
     }
 
