@@ -174,7 +174,10 @@ final class DefinitionFormatter {
     }
 
     private void projection(ProjectionClause projection) {
-        sql.add(" PROJECTION " + projection.kind()).columns(projection.included());
+        boolean isOfPostgresql = projection.kind() == Statement.ProjectionKind.ALL
+                && !projection.included().isEmpty();
+        sql.add(isOfPostgresql ? " INCLUDE" : " PROJECTION " + projection.kind())
+                .columns(projection.included());
     }
 
     private void with(List<Option> options) {

@@ -68,7 +68,7 @@ final class IndexBuilder {
                         .flatMap(method -> searching(method).stream())
                         .findFirst(),
                 body.indexColumns().indexColumn().stream().map(this::column).toList(),
-                Optional.ofNullable(body.projection()).flatMap(this::projection),
+                Optional.ofNullable(body.projection()).map(this::projection),
                 ConstraintBuilder.nullsAreEqual(body.uniqueNulls()),
                 builders.definitions().options(body.withOptions()),
                 builders.queries().where(where),
@@ -135,16 +135,17 @@ final class IndexBuilder {
     }
 
     /** PostgreSQL's INCLUDE is met by an index that holds all attributes. */
-    private Optional<ProjectionClause> projection(PartitaParser.ProjectionContext context) {
+    private ProjectionClause projection(PartitaParser.ProjectionContext context) {
         if (context.PROJECTION() == null) {
-            return Optional.empty();
+            return new ProjectionClause(
+                    ProjectionKind.ALL, builders.names().columns(context.columnNames()), source.position(context));
         }
         Token kind = ((TerminalNode) context.getChild(1)).getSymbol();
-        return Optional.of(new ProjectionClause(
+        return new ProjectionClause(
                 kind.getType() == PartitaParser.KEYS_ONLY
                         ? ProjectionKind.KEYS
                         : ProjectionKind.valueOf(ExpectationNames.word(kind.getType())),
                 builders.names().optionalColumns(context.columnNames()),
-                source.position(context)));
+                source.position(context));
     }
 }

@@ -506,7 +506,7 @@ public sealed interface Statement extends Node {
             Expression value, Optional<TypeName> type, Optional<KeyRole> key, Optional<String> order, Position position)
             implements Node {}
 
-    /** {@code PROJECTION ALL | KEYS | INCLUDE (…)}. */
+    /** {@code PROJECTION ALL | KEYS | INCLUDE (…)}. PostgreSQL's plain {@code INCLUDE (…)} is ALL with its columns. */
     record ProjectionClause(ProjectionKind kind, List<Identifier> included, Position position) implements Node {
         public ProjectionClause {
             included = List.copyOf(included);

@@ -20,6 +20,7 @@ import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -166,6 +167,8 @@ final class ConstraintAlterations {
         draft.constraints.add(constraint);
         if (checksRows && constraint.isEnforced()) {
             draft.checked.add(constraint.name());
+        } else if (constraint.isEnforced() && draft.before != null) {
+            draft.notes.skipValidation(constraint.name());
         }
     }
 
@@ -400,6 +403,10 @@ final class ConstraintAlterations {
         for (List<String> names = thoseOf(column); !names.isEmpty(); names = thoseOf(column)) {
             remove(names.get(0), cascades, position);
         }
+        draft.constraints.stream()
+                .filter(each -> each instanceof TableConstraint.Unique && draft.notes.includes(each.name(), column))
+                .toList()
+                .forEach(unique -> remove(unique.name(), cascades, position));
         if (draft.key.contains(column)) {
             setKey(List.of(), cascades, position);
         }
@@ -408,7 +415,18 @@ final class ConstraintAlterations {
     /** Follows a column whose values may change. */
     void rebuildThoseOf(String column) {
         draft.rebuilt.addAll(thoseOf(column));
-        draft.checked.addAll(thoseOf(column));
+        for (String name : thoseOf(column)) {
+            if (draft.notes.isValidated(name)) {
+                draft.checked.add(name);
+            } else {
+                draft.binding
+                        .warnings()
+                        .add(new Execution.Warning(
+                                Execution.Warning.WITHOUT_EFFECT,
+                                "the constraint " + name + " is NOT VALID, so it does not check the new values of "
+                                        + column + "; ALTER TABLE … VALIDATE CONSTRAINT checks them"));
+            }
+        }
     }
 
     void validate(Identifier constraint) {

@@ -8,11 +8,14 @@ import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.TableKeys;
 import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.constraint.CatalogNotes;
+import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.session.Meaning;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +29,16 @@ final class DraftNotes {
     private final Map<String, List<String>> orders;
     private final Map<String, String> methods;
     private final Map<String, String> comments;
+    private final Map<String, List<String>> included;
+    private final Set<String> unvalidated;
 
     DraftNotes(TableDraft draft, CatalogNotes before) {
         this.draft = draft;
         this.orders = new HashMap<>(before.orders());
         this.methods = new HashMap<>(before.methods());
         this.comments = new HashMap<>(before.comments());
+        this.included = new HashMap<>(before.included());
+        this.unvalidated = new HashSet<>(before.unvalidated());
     }
 
     private boolean keepsAll() {
@@ -68,6 +75,19 @@ final class DraftNotes {
         String stored = TableKeys.indexName(name);
         orders.remove(stored);
         methods.remove(stored);
+        included.remove(stored);
+        List<String> columns =
+                index.projection().filter(clause -> clause.kind() == Statement.ProjectionKind.ALL).stream()
+                        .flatMap(clause -> clause.included().stream())
+                        .flatMap(column -> draft.find(column).stream())
+                        .map(TableDraft.Slot::name)
+                        .toList();
+        if (!columns.isEmpty()
+                && draft.isSqlTable()
+                && index.kind() == Statement.IndexKind.DEFAULT
+                && draft.keepsRules()) {
+            included.put(stored, columns);
+        }
         if (keepsAll()
                 && index.columns().stream().anyMatch(column -> column.order().isPresent())
                 && draft.keepsRules()) {
@@ -82,13 +102,35 @@ final class DraftNotes {
         }
     }
 
+    /** Whether an index names a column after INCLUDE. */
+    boolean includes(String index, String column) {
+        return included.getOrDefault(TableKeys.indexName(index), List.of()).contains(column);
+    }
+
+    /** Follows renamed columns. */
+    void follow(UnaryOperator<String> names) {
+        included.replaceAll((index, columns) -> columns.stream().map(names).toList());
+    }
+
+    /** Notes that a constraint is added without a look at the existing rows. */
+    void skipValidation(String constraint) {
+        unvalidated.add(constraint);
+    }
+
+    boolean isValidated(String constraint) {
+        return !unvalidated.contains(constraint) || draft.checked.contains(constraint);
+    }
+
     void comment(String constraint, @Nullable String text) {
         comments.compute(TableKeys.indexName(constraint), (name, old) -> text);
     }
 
     /** Follows an index or a constraint to its new name. */
     void rename(String name, String newName) {
-        Stream.of(orders, methods, comments)
+        if (unvalidated.remove(name)) {
+            unvalidated.add(newName);
+        }
+        Stream.of(orders, methods, comments, included)
                 .forEach(notes -> move(notes, TableKeys.indexName(name), TableKeys.indexName(newName)));
     }
 
@@ -105,7 +147,12 @@ final class DraftNotes {
                         .collect(Collectors.toMap(TableDraft.Slot::name, slot -> slot.alias)),
                 current(orders),
                 current(methods),
-                current(comments));
+                current(comments),
+                current(included),
+                draft.constraints.stream()
+                        .map(TableConstraint::name)
+                        .filter(name -> !isValidated(name))
+                        .collect(Collectors.toSet()));
     }
 
     private <T> Map<String, T> current(Map<String, T> notes) {

@@ -318,6 +318,11 @@ final class IndexAlterations {
     void dropThoseOf(String column) {
         draft.idleIndexes.values().removeIf(columns -> columns.contains(column));
         thoseOf(column).forEach(index -> remove(index.name()));
+        draft.indexes.stream()
+                .map(IndexDefinition::name)
+                .filter(name -> draft.notes.includes(name, column))
+                .toList()
+                .forEach(this::remove);
     }
 
     /** Follows a column that has another type, or may be NULL now. */
@@ -359,6 +364,7 @@ final class IndexAlterations {
                 new IndexProjection(
                         index.projection().kind(),
                         index.projection().included().stream().map(names).collect(Collectors.toSet()))));
+        draft.notes.follow(names);
         draft.idleIndexes.replaceAll(
                 (name, columns) -> columns.stream().map(names).toList());
     }

@@ -137,6 +137,7 @@ public final class DefinitionText {
             } else {
                 boolean isSql = index.key().attributes().stream().anyMatch(attribute -> Hidden.isName(attribute.name()))
                         || !index.key().nullable().isEmpty()
+                        || !included(index).isEmpty()
                         || (TableTraits.isSqlTable(table)
                                 && index.isGlobal()
                                 && rules.declarations().notes().orders().containsKey(index.name()))
@@ -248,13 +249,18 @@ public final class DefinitionText {
                                         .map(part -> RuleText.column(part) == null ? "(" + part + ")" : part)
                                         .toList())
                 + (index.projection().equals(IndexProjection.ALL)
-                        ? ""
+                        ? included(index)
                         : " PROJECTION " + projection(index.projection()))
                 + TableKeys.uniqueOf(index, rules.constraints())
                         .map(DefinitionText::nulls)
                         .orElse("")
                 + with(options(index))
                 + (condition == null ? "" : " WHERE " + condition);
+    }
+
+    private String included(IndexDefinition index) {
+        List<String> columns = rules.declarations().notes().included().get(index.name());
+        return columns == null ? "" : " INCLUDE " + names(columns);
     }
 
     private List<String> documentColumns() {

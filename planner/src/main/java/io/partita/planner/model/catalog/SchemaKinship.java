@@ -80,6 +80,7 @@ public final class SchemaKinship {
     private static TableSchema essence(TableDefinition table, int columns) {
         return TableRules.of(table.schema())
                 .withChange(null)
+                .withoutNotesOnParts()
                 .in(new TableSchema(
                         table.columns().stream()
                                 .limit(columns)

@@ -2,6 +2,7 @@ package io.partita.planner.model.constraint;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -12,19 +13,26 @@ import java.util.stream.IntStream;
  * @param orders by index, the direction of each part as SQL text; empty for the default
  * @param methods by index, the method of each one that is not built
  * @param comments by constraint
+ * @param included by index, the columns after INCLUDE. The index holds all columns anyway, but is dropped with one of these
+ * @param unvalidated the constraints that are NOT VALID, which a change of a column does not check
  */
 public record CatalogNotes(
         Map<String, String> aliases,
         Map<String, List<String>> orders,
         Map<String, String> methods,
-        Map<String, String> comments) {
-    public static final CatalogNotes NONE = new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of());
+        Map<String, String> comments,
+        Map<String, List<String>> included,
+        Set<String> unvalidated) {
+    public static final CatalogNotes NONE =
+            new CatalogNotes(Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
     public CatalogNotes {
         aliases = Map.copyOf(aliases);
         orders = Map.copyOf(orders);
         methods = Map.copyOf(methods);
         comments = Map.copyOf(comments);
+        included = Map.copyOf(included);
+        unvalidated = Set.copyOf(unvalidated);
     }
 
     /** Returns the direction of a part of an index. */

@@ -116,9 +116,13 @@ final class RulesEncoding {
                 .putMap("orders", notes.orders(), RulesEncoding::textList)
                 .putMap("methods", notes.methods(), AttributeValue::of)
                 .putMap("comments", notes.comments(), AttributeValue::of)
+                .putMap("included", notes.included(), RulesEncoding::textList)
                 .put("sequences", rules.sequences())
                 .put("referrers", rules.referrers())
                 .put("lastId", rules.lastId());
+        if (!notes.unvalidated().isEmpty()) {
+            members.put("unvalidated", new TreeSet<>(notes.unvalidated()));
+        }
         if (rules.guards() != null) {
             members.put("guards", rules.guards().name())
                     .put("guardsOwner", rules.guards().owner());
@@ -385,7 +389,9 @@ final class RulesEncoding {
                         map(rules, "aliases", StoredMap::text),
                         map(rules, "orders", StoredMap::texts),
                         map(rules, "methods", StoredMap::text),
-                        map(rules, "comments", StoredMap::text)));
+                        map(rules, "comments", StoredMap::text),
+                        map(rules, "included", StoredMap::texts),
+                        rules.has("unvalidated") ? Set.copyOf(rules.texts("unvalidated")) : Set.of()));
     }
 
     static <T> Map<String, T> map(StoredMap outer, String name, BiFunction<StoredMap, String, T> decode) {

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -134,6 +135,23 @@ public record TableRules(
     public TableRules withChange(@Nullable PendingChange other) {
         return new TableRules(
                 constraints, packed, stamped, declarations, sequences, referrers, lastId, childVersion, guards, other);
+    }
+
+    /** The rules without the notes that concern no write. */
+    public TableRules withoutNotesOnParts() {
+        CatalogNotes ofColumns =
+                new CatalogNotes(declarations.notes().aliases(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
+        return new TableRules(
+                constraints,
+                packed,
+                stamped,
+                new Declarations(declarations.types(), declarations.generated(), declarations.idleIndexes(), ofColumns),
+                sequences,
+                referrers,
+                lastId,
+                childVersion,
+                guards,
+                change);
     }
 
     /** The rules after a table has got a foreign key to this one, or new guards for it. They differ from all earlier ones. */
