@@ -117,7 +117,7 @@ public final class JobWriter {
                         .with(Part.NEXT, state.number(Part.FIRST));
         requireNoCascade(currentTable(), action -> {
             for (long position = next.number(Part.NEXT); position < next.number(Part.END); ) {
-                Batch batch = read(position, next);
+                StoredChanges batch = read(position, next);
                 batch.changes().values().forEach(action);
                 position = batch.end();
             }
@@ -330,10 +330,10 @@ public final class JobWriter {
     }
 
     /** The changes of a batch by their places, and the position of the next batch. */
-    private record Batch(Map<Integer, ItemChange> changes, long end) {}
+    private record StoredChanges(Map<Integer, ItemChange> changes, long end) {}
 
     /** For an undo, the changes are reversed, and lack those that the job has not written. */
-    private Batch read(long position, JobState job) {
+    private StoredChanges read(long position, JobState job) {
         execution.checkRunning();
         Map<Integer, ItemChange> changes = new TreeMap<>();
         long end = log.read(
@@ -347,12 +347,12 @@ public final class JobWriter {
                 changes.keySet().removeIf(place -> !reached.get(place));
             }
         }
-        return new Batch(changes, end);
+        return new StoredChanges(changes, end);
     }
 
     private void writeNext(SqlTable table, boolean isRepeated) {
         long position = state.number(Part.NEXT);
-        Batch next = read(position, state);
+        StoredChanges next = read(position, state);
         boolean wasUnfinished = isUndo() && position == state.number(Part.UNFINISHED);
         if (wasUnfinished) {
             inDoubt = JobState.allPlaces();
