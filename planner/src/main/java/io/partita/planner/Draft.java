@@ -12,6 +12,7 @@ import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.schema.change.DraftCommit;
+import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.constraint.ConstrainedWrites;
@@ -76,9 +77,21 @@ public final class Draft implements AutoCloseable {
     /** Whether a draft can write a statement in parts, and the user may take its tables into one. */
     public static boolean canWrite(QueryEngine shared, Plan plan) {
         return (plan instanceof Plan.Writing || (plan instanceof Plan.Staged staged && StagedParts.areApart(staged)))
-                && Stream.concat(Stream.of(SystemTable.JOURNAL), written(plan))
-                        .noneMatch(
-                                table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
+                && mayTake(shared, written(plan));
+    }
+
+    /** Whether a draft can make a change of columns that has failed without one. It would wait for the locks of its own block. */
+    public static boolean canRewrite(QueryEngine shared, Plan plan, QueryException failure, Execution execution) {
+        return RowRoom.callsForDraft(failure)
+                && plan instanceof Plan.ChangingTable changing
+                && execution.options().allowsDrafts(shared.catalog().capabilities())
+                && execution.lockedTables().isEmpty()
+                && mayTake(shared, Stream.of(changing.before().name()));
+    }
+
+    private static boolean mayTake(QueryEngine shared, Stream<String> tables) {
+        return Stream.concat(Stream.of(SystemTable.JOURNAL), tables)
+                .noneMatch(table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
     }
 
     private static Stream<String> written(Plan plan) {
@@ -148,7 +161,11 @@ public final class Draft implements AutoCloseable {
         transaction.beginParts(query.source().text(), execution.options());
         try {
             return undoing(inner, written(query.lastPlan()).findAny().isPresent(), () -> {
-                Outcome outcome = query.in(engine).execute(parameters, inner);
+                PreparedQuery own = query.in(engine);
+                Outcome outcome = own.execute(parameters, inner);
+                if (own.lastPlan() instanceof Plan.Defining definition) {
+                    transaction.follow(definition, engine.catalog());
+                }
                 transaction.checkParts();
                 return outcome;
             });
@@ -188,9 +205,17 @@ public final class Draft implements AutoCloseable {
     public void rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         flush(execution);
         DraftStore.Mark before = mark();
-        if (execute(query, parameters, execution) instanceof Outcome.Rows rows) {
-            rows.cursor().close();
+        Savepoint checks = transaction.save();
+        store.setRehearsing(true);
+        try {
+            if (execute(query, parameters, execution) instanceof Outcome.Rows rows) {
+                rows.cursor().close();
+            }
+        } finally {
+            store.setRehearsing(false);
+            execution.forgetBlocks();
         }
+        transaction.restore(checks);
         restore(before);
     }
 

@@ -16,6 +16,7 @@ import io.partita.planner.execute.access.DatabaseStore;
 import io.partita.planner.execute.access.KindredSchemaStore;
 import io.partita.planner.execute.access.PatientStore;
 import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.schema.change.ChangeRecovery;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.lock.ConnectionLocks;
@@ -227,6 +228,11 @@ public final class QueryEngine implements AutoCloseable {
 
     Transactions transactions() {
         return transactions;
+    }
+
+    /** Ends the changes whose owners have died. */
+    public ChangeRecovery recovery(Execution execution) {
+        return new ChangeRecovery(holds(null), execution);
     }
 
     /** Holds no table yet. */

@@ -1,6 +1,7 @@
 package io.partita.session;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.Draft;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
@@ -21,8 +22,9 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
         try {
             return query.execute(parameters, execution);
         } catch (QueryException failure) {
-            if (!isWhole(query.lastPlan(), execution)
-                    || !LocalTransaction.callsForDraft(engine, query, failure, execution)) {
+            if (!(isWhole(query.lastPlan(), execution)
+                            && LocalTransaction.callsForDraft(engine, query, failure, execution))
+                    && !Draft.canRewrite(engine, query.lastPlan(), failure, execution)) {
                 throw failure;
             }
         }

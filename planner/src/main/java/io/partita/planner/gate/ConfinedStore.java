@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
@@ -19,24 +20,30 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.constraint.TableRules;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The store on which the gate settles a table. A client has written the steps in its schema record, and no policy binds the gate. So this
- * store changes only that table, its companions, the sequences, and the records of its parents.
+ * The store on which the gate settles tables. A client has written the steps in their schema records, and no policy binds the gate. So this
+ * store changes only those tables, their companions, the sequences, the records of their parents, and the stamps of their children.
  */
 final class ConfinedStore extends ForwardingStore {
 
     private final String prefix;
-    private final String table;
+    private final Set<String> tables;
     private final Set<String> parents;
     private final GuardOwners owners;
+    private final Map<String, Boolean> ofChildren = new ConcurrentHashMap<>();
 
-    ConfinedStore(ItemStore store, String prefix, String table, Set<String> parents) {
+    ConfinedStore(ItemStore store, String prefix, Set<String> tables, Set<String> parents) {
         super(store);
         this.prefix = prefix;
-        this.table = prefix + table;
+        this.tables = tables;
         this.parents = parents;
         this.owners = new GuardOwners(store);
     }
@@ -48,7 +55,7 @@ final class ConfinedStore extends ForwardingStore {
     }
 
     private boolean isOwn(String name) {
-        return GuardOwners.original(name).equals(table);
+        return tables.contains(GuardOwners.original(name));
     }
 
     private void require(String name) {
@@ -56,12 +63,24 @@ final class ConfinedStore extends ForwardingStore {
                 ? owners.of(name).stream().map(TableDefinition::name).allMatch(this::isOwn)
                 : isOwn(name))) {
             throw new StoreException(
-                    ErrorCode.ACCESS_DENIED, "A write to " + table + " does not change the table " + name);
+                    ErrorCode.ACCESS_DENIED,
+                    "A write to " + String.join(", ", new TreeSet<>(tables)) + " does not change the table " + name);
         }
     }
 
+    /** Deleting a parent removes its stamps, which lie among the guards of the child. */
+    private boolean areGuardsOfChild(String name) {
+        return ofChildren.computeIfAbsent(
+                name,
+                unknown -> GuardOwners.isGuardTable(name)
+                        && owners.of(name).stream()
+                                .anyMatch(child ->
+                                        TableRules.of(child.schema()).all(TableConstraint.ForeignKey.class).stream()
+                                                .anyMatch(key -> isOwn(GatedTables.prefix(child) + key.parent()))));
+    }
+
     private void require(WriteRequest write) {
-        if (!write.table().equals(prefix + SystemTable.SEQUENCES.tableName())) {
+        if (!write.table().equals(prefix + SystemTable.SEQUENCES.tableName()) && !areGuardsOfChild(write.table())) {
             require(write.table());
         }
     }

@@ -32,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,11 +159,34 @@ final class GateCatalog {
                 .collect(Collectors.toSet());
     }
 
+    /** @param marked the stored names of the further tables that it may change */
+    private QueryEngine confinedTo(SqlTable table, Set<String> marked) {
+        Set<String> parents = agreedParents(table).stream().map(prefix::concat).collect(Collectors.toSet());
+        Set<String> own = Stream.concat(Stream.of(prefix + table.name()), marked.stream())
+                .map(GuardOwners::original)
+                .collect(Collectors.toSet());
+        return new QueryEngine(prefixed(new ConfinedStore(engine, prefix, own, parents)));
+    }
+
+    /** Ends a change whose lease has expired. A journal reaches the tables that bear its mark. */
+    void recover(String name, PendingChange expired, Execution execution) {
+        SqlTable table = find(name);
+        if (table == null) {
+            return;
+        }
+        Set<String> marked = engine.catalogWatch().tables().stream()
+                .filter(each -> name.equals(each.schema().journal())
+                        && GatedTables.prefix(each).equals(prefix))
+                .map(TableDefinition::name)
+                .collect(Collectors.toSet());
+        try (QueryEngine confined = confinedTo(table, marked)) {
+            confined.recovery(execution).end(name, expired);
+        }
+    }
+
     /** Waits for the change of a table, finishes it if its owner has died, and builds missing guards. */
     void settle(SqlTable table) {
-        Set<String> parents = agreedParents(table).stream().map(prefix::concat).collect(Collectors.toSet());
-        try (QueryEngine confined =
-                new QueryEngine(prefixed(new ConfinedStore(engine, prefix, table.name(), parents)))) {
+        try (QueryEngine confined = confinedTo(table, Set.of())) {
             SqlCatalog catalog = confined.catalog();
             if (table.rules().change() == null
                     && !table.rules().lackGuards(table.description().created())) {

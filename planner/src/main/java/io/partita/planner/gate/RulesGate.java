@@ -42,11 +42,13 @@ final class RulesGate implements Gate {
     private final InstantSource clock;
     private final Workers workers = QueryEngine.withoutThreads();
     private final Map<String, GateCatalog> catalogs = new ConcurrentHashMap<>();
+    private final AbandonedChanges abandoned;
     private final Semaphore waiting = new Semaphore(MOST_WAITING);
 
     RulesGate(ItemStore store, InstantSource clock) {
         this.store = store;
         this.clock = clock;
+        this.abandoned = new AbandonedChanges(store, this::catalog);
     }
 
     @Override
@@ -62,6 +64,11 @@ final class RulesGate implements Gate {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return new TransactWriteResponse(new Passage(Kind.TRANSACTION).together(request, true));
+    }
+
+    @Override
+    public void recover() {
+        abandoned.step();
     }
 
     private GateCatalog catalog(String prefix) {

@@ -3,6 +3,7 @@ package io.partita.engine.server;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.api.gate.Gate;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.engine.api.session.SessionHost;
@@ -34,6 +35,7 @@ import io.partita.engine.server.transfer.TransferOperations;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,19 +104,26 @@ public final class PartitaServer implements AutoCloseable {
                     options.certificates(),
                     sessions);
             TemporarySweep sweep = new TemporarySweep(store, UUID.randomUUID().toString());
-            new BackgroundLoop(
-                            background,
-                            () -> {
-                                sweep.step();
-                                return TemporarySweep.PAUSE;
-                            },
-                            failure -> TemporarySweep.PAUSE)
-                    .wakeAfter(TemporarySweep.PAUSE);
+            repeat(background, TemporarySweep.PAUSE, sweep::step);
+            if (store instanceof GatedStore gated) {
+                repeat(background, Gate.RECOVERY_PAUSE, gated::recover);
+            }
             return new PartitaServer(listener, states, sessions);
         } catch (IOException | RuntimeException failure) {
             states.close();
             throw failure;
         }
+    }
+
+    private static void repeat(ScheduledExecutorService background, Duration pause, Runnable step) {
+        new BackgroundLoop(
+                        background,
+                        () -> {
+                            step.run();
+                            return pause;
+                        },
+                        failure -> pause)
+                .wakeAfter(pause);
     }
 
     /** All that a caller can ask for, by the version of the protocol that knows it. */
@@ -153,7 +162,7 @@ public final class PartitaServer implements AutoCloseable {
     }
 
     private static ScheduledExecutorService background() {
-        return Executors.newScheduledThreadPool(2, task -> {
+        return Executors.newScheduledThreadPool(3, task -> {
             Thread thread = new Thread(task, "partita-tables");
             thread.setDaemon(true);
             return thread;

@@ -64,7 +64,7 @@ public final class DefinitionExecutor {
 
     public void execute(Plan.Defining plan) {
         try {
-            List<Plan.Defining> steps = steps(plan).toList();
+            List<Plan.Defining> steps = plan.steps().toList();
             if (steps.stream().anyMatch(Plan.ChangingType.class::isInstance)) {
                 new TypeChange(catalog.types(), changes, this::dispatch).run(steps);
             } else {
@@ -75,12 +75,6 @@ public final class DefinitionExecutor {
         } finally {
             changes.releaseLocks();
         }
-    }
-
-    private static Stream<Plan.Defining> steps(Plan.Defining plan) {
-        return plan instanceof Plan.InOrder several
-                ? several.plans().stream().flatMap(DefinitionExecutor::steps)
-                : Stream.of(plan);
     }
 
     private void dispatch(Plan.Defining plan) {

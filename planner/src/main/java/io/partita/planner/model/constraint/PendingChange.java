@@ -1,9 +1,11 @@
 package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableSchema;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,6 +170,11 @@ public record PendingChange(
                     false,
                     discarded,
                     finished);
+        }
+
+        /** What they do to a row that has no staged values. */
+        public Conversion conversion() {
+            return new Conversion(Map.of(), Set.copyOf(removed), fills);
         }
 
         public boolean changeRows() {

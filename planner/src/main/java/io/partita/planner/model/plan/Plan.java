@@ -154,6 +154,13 @@ public sealed interface Plan {
 
     /** A change of the catalog. */
     sealed interface Defining extends Plan {
+        /** The single definitions of which it consists, in their order. */
+        default Stream<Defining> steps() {
+            return this instanceof InOrder several
+                    ? several.plans().stream().flatMap(Defining::steps)
+                    : Stream.of(this);
+        }
+
         @Override
         default boolean defines() {
             return true;

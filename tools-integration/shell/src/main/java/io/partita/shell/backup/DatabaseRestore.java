@@ -9,6 +9,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.ResourcePolicy;
@@ -29,7 +30,6 @@ import java.util.concurrent.locks.LockSupport;
  * other names first, so a damaged file or a stopped process leaves none that looks whole.
  */
 public final class DatabaseRestore {
-    private static final String FILLED = "partita_restoring_";
     private static final int ITEMS_BETWEEN_REPORTS = 1_000;
 
     private final ItemStore store;
@@ -71,7 +71,7 @@ public final class DatabaseRestore {
         dropFilled();
         try {
             for (int i = 0; i < tables.size(); i++) {
-                fill(tables.get(i), FILLED + i);
+                fill(tables.get(i), SystemTable.RESTORING + i);
             }
         } catch (StoreException failure) {
             dropFilled();
@@ -79,7 +79,7 @@ public final class DatabaseRestore {
         }
         progress.end(items);
         for (int i = 0; i < tables.size(); i++) {
-            TableDescription filled = store.describeTable(FILLED + i);
+            TableDescription filled = store.describeTable(SystemTable.RESTORING + i);
             store.updateTable(new TableUpdate.Alter(
                     filled.name(),
                     tables.get(i).name(),
@@ -117,7 +117,9 @@ public final class DatabaseRestore {
     }
 
     private void dropFilled() {
-        store.listTables().stream().filter(name -> name.startsWith(FILLED)).forEach(store::deleteTable);
+        store.listTables().stream()
+                .filter(name -> name.startsWith(SystemTable.RESTORING))
+                .forEach(store::deleteTable);
     }
 
     private void fill(Restorable table, String name) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -38,4 +39,10 @@ public interface Gate {
 
     /** Does deletes that streams show as expiry. It waits for no other writer, because the next sweep finds the items again. */
     List<WriteOutcome> expire(List<WriteRequest> deletes);
+
+    /** The time between two calls of {@link #recover}. */
+    Duration RECOVERY_PAUSE = Duration.ofSeconds(1);
+
+    /** Finishes or takes back the commits and changes of tables whose owners have been silent for a lease, as earlier calls have seen. */
+    void recover();
 }

@@ -61,6 +61,9 @@ public enum SystemTable {
     /** Begins the name of the table that holds the old and new values of a job. */
     public static final String JOB = "partita_job_";
 
+    /** Begins the name that a table has while the restore of a database fills it. */
+    public static final String RESTORING = "partita_restoring_";
+
     private static final Map<String, SystemTable> BY_NAME =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(SystemTable::tableName, table -> table));
 

@@ -60,6 +60,29 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
 
     /** An item that has no room for the new values stays without them. */
     public Item apply(Item item) {
+        Item result = whole(item);
+        return filled.isEmpty() || result.sizeBytes() <= ItemSize.MAX_ITEM_BYTES
+                ? result
+                : new Conversion(renamed, removed, Map.of()).whole(item);
+    }
+
+    /** At most so many bytes are added to an item. */
+    public int growth() {
+        return ItemSize.of(filled)
+                + renamed.entrySet().stream()
+                        .mapToInt(names -> Math.max(
+                                0, ItemSize.utf8Length(names.getValue()) - ItemSize.utf8Length(names.getKey())))
+                        .sum();
+    }
+
+    /** Returns those of some items that have no room for the new names and values. */
+    public Stream<Item> overflowing(List<Item> items) {
+        int safe = ItemSize.MAX_ITEM_BYTES - growth();
+        return items.stream()
+                .filter(item -> item.sizeBytes() > safe && whole(item).sizeBytes() > ItemSize.MAX_ITEM_BYTES);
+    }
+
+    private Item whole(Item item) {
         Map<String, AttributeValue> converted = new LinkedHashMap<>();
         item.attributes().forEach((name, value) -> {
             if (!isDisplaced(name) && !removed.contains(nameOf(name))) {
@@ -67,10 +90,7 @@ public record Conversion(Map<String, String> renamed, Set<String> removed, Map<S
             }
         });
         filled.forEach(converted::putIfAbsent);
-        Item result = Item.of(converted);
-        return filled.isEmpty() || result.sizeBytes() <= ItemSize.MAX_ITEM_BYTES
-                ? result
-                : new Conversion(renamed, removed, Map.of()).apply(item);
+        return Item.of(converted);
     }
 
     /** Returns the index of the same values under their new names. Its entries keep their places. */

@@ -136,6 +136,11 @@ public record TableSchema(
         return ofChange(JOURNAL) != null;
     }
 
+    /** The journal of that commit, without the prefix of its connection, or null. */
+    public @Nullable String journal() {
+        return ofChange(JOURNAL) instanceof AttributeValue.StringValue name ? name.value() : null;
+    }
+
     /** Whether such a change lets other clients write. */
     public boolean admitsWrites() {
         return ofChange(RESERVED) != null;

@@ -49,6 +49,11 @@ public final class GatedStore extends ReadThroughStore {
         return gate == null ? store : new GatedStore(store, gate);
     }
 
+    /** Does a step of {@link Gate#recover}. */
+    public void recover() {
+        gate.recover();
+    }
+
     private static boolean isPlanned(WriteRequest write) {
         return write.options().schemaVersion() != 0;
     }

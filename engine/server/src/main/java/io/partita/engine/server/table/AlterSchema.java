@@ -6,6 +6,7 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.NumberValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
@@ -32,6 +33,7 @@ import io.partita.engine.server.wire.Structure;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -77,6 +79,9 @@ final class AlterSchema implements Operation {
         TableUpdate.Alter alter = new TableUpdate.Alter(
                 table, newName(item, table), schema(item), null, version(item), converts ? conversion(item) : null);
         call.permission().require("TagResource", resources.table(table));
+        if (alter.schema().isInCommit()) {
+            requireRightToMark(call.permission(), table, alter.schema());
+        }
         if (alter.conversion() != null) {
             requireRights(call.permission(), table, alter.conversion());
         }
@@ -87,6 +92,19 @@ final class AlterSchema implements Operation {
             renames.rename(call, table, alter.name(), now -> checked(alter, now));
         }
         return Answer.EMPTY;
+    }
+
+    /** A mark lets the server drop, rename and write the table as the journal says. */
+    private void requireRightToMark(Permission permission, String table, TableSchema marked) {
+        if (!DescribeRights.owns(permission, resources.table(GuardOwners.original(table)))
+                && !Objects.equals(
+                        marked.journal(),
+                        store.describeTable(table).definition().schema().journal())) {
+            throw new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "A transaction with definitions needs the permissions to read, write, create, alter and drop all of "
+                            + table);
+        }
     }
 
     /** A conversion needs what a rewrite of all items and indexes would need. */

@@ -77,11 +77,14 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
     }
 
     private Stream<String> deniedOwning(@Nullable String table, Permission permission) {
-        boolean owns = table == null
-                || OWNING.stream()
-                        .allMatch(action ->
-                                permission.grant(Access.of(action, resources.table(table))) == Grant.ALL_ITEMS);
-        return owns ? Stream.empty() : Stream.of(CallerRights.OWNING);
+        return table == null || owns(permission, resources.table(table))
+                ? Stream.empty()
+                : Stream.of(CallerRights.OWNING);
+    }
+
+    /** Whether the caller may do all that the commit of a draft can do to a table. */
+    public static boolean owns(Permission permission, String resource) {
+        return OWNING.stream().allMatch(action -> permission.grant(Access.of(action, resource)) == Grant.ALL_ITEMS);
     }
 
     /** The right to scan a table includes its ordered indexes, unless a statement denies them. */

@@ -172,11 +172,11 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
         });
     }
 
-    /** Whether a row meets a condition, which the store tests. */
-    boolean hasRow(SqlTable table, Condition condition, ChangeLease lease) {
+    /** Whether a page of the rows that meet a condition passes a test. */
+    boolean hasPage(SqlTable table, @Nullable Condition condition, ChangeLease lease, Predicate<List<Item>> test) {
         return anyPage(table, condition, "checking " + table.name(), lease, rows -> {
             checkBudget(table.name(), 1);
-            return !rows.isEmpty();
+            return test.test(rows);
         });
     }
 

@@ -11,6 +11,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.model.catalog.SchemaKinship;
@@ -21,6 +22,7 @@ import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.RowRewrite;
 import java.time.Instant;
@@ -50,6 +52,7 @@ final class ChangeInPlace {
     private final boolean hadGuards;
     private final boolean keepsGuards;
     private boolean hasWritten;
+    private TableDescription.Size sizeWhenHeld = TableDescription.Size.ZERO;
 
     /** @param repairs whether hidden attributes are computed again although their columns stay */
     ChangeInPlace(
@@ -160,6 +163,8 @@ final class ChangeInPlace {
                 && RelatedTables.parents(before.rules(), before.name())
                         .equals(RelatedTables.parents(target.rules(), target.name()));
         boolean isOnline = admitsWrites(steps, isConcurrent);
+        boolean fillsOnline = !steps.fills().isEmpty() && !readsRows() && context.worksOnline(before);
+        TableDescription.Size measured = fillsOnline ? measure(steps) : null;
         if (!(isRecordAlone || isOnline) || !isAkin()) {
             awaitWriters(() -> {});
         }
@@ -183,7 +188,31 @@ final class ChangeInPlace {
                 completion.complete(lease);
             });
         }
+        if (measured != null) {
+            ChangeOutcome.afterwards(
+                    target.name(),
+                    "its new indexes may be missing, and its rows were not measured again",
+                    () -> measureAgain(steps, measured));
+        }
         return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
+    }
+
+    /** Checks that each row has room for the defaults, and returns the size that the table had before that scan. */
+    private TableDescription.Size measure(Steps steps) {
+        TableDescription.Size size = context.store().describeKeys(before.name()).size();
+        RowRoom.require(context, before, steps.conversion());
+        return size;
+    }
+
+    /** A writer may have filled a row after the first scan had passed it. */
+    private void measureAgain(Steps steps, TableDescription.Size measured) {
+        if (!measured.equals(sizeWhenHeld)) {
+            RowRoom.forEachOverflowing(
+                    context,
+                    target,
+                    steps.conversion(),
+                    row -> RowRoom.warn(context, target, row, "it would have more than 400 KB"));
+        }
     }
 
     private boolean isAkin() {
@@ -331,6 +360,7 @@ final class ChangeInPlace {
     private void prepare(
             ChangeLease lease, Steps steps, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
         lease.hold(undoing(true));
+        sizeWhenHeld = lease.table().description().size();
         try {
             IndexWork.requireSame(before, lease.table());
             whenHeld.run();
@@ -338,10 +368,16 @@ final class ChangeInPlace {
             if (readsRows()) {
                 RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
                 context.forEachPageWithinBudget(
-                        before, "checking " + before.name(), lease, rows -> stage(lease, rows, audit));
+                        before, "checking " + before.name(), lease, rows -> stage(lease, steps, rows, audit));
                 audit.checkParents(
                         before, row -> StagedRows.finishing(row, steps).applyTo(row));
                 conversion.finish();
+            } else if (!steps.fills().isEmpty() && !context.worksOnline(before)) {
+                context.forEachPage(
+                        before,
+                        "measuring " + before.name(),
+                        lease,
+                        rows -> rows.forEach(row -> requireFinishable(row, steps)));
             }
         } catch (QueryException | StoreException failure) {
             completion.undo(lease, () -> undoing(hasWritten), failure);
@@ -365,12 +401,13 @@ final class ChangeInPlace {
         completion.related().announce(lease, target.name(), target.rules(), parents);
     }
 
-    private void stage(ChangeLease lease, List<Item> rows, RowAudit audit) {
+    private void stage(ChangeLease lease, Steps steps, List<Item> rows, RowAudit audit) {
         IdentityHashMap<Item, Item> converted = new IdentityHashMap<>();
         rows.forEach(row -> converted.put(row, conversion.convert(row)));
         audit.accept(rows.stream().map(converted::get).toList());
         context.send(lease, held -> {
-            List<WriteRequest> writes = StagedRows.writes(held, rows, row -> staging(row, converted.get(row)));
+            List<WriteRequest> writes =
+                    StagedRows.writes(held, rows, row -> fitting(row, staging(row, converted.get(row)), steps));
             if (!writes.isEmpty() && !lease.isStored() && !context.catalog().isOnPartita()) {
                 throw new StoreException(
                         ErrorCode.ACCESS_DENIED,
@@ -381,6 +418,31 @@ final class ChangeInPlace {
             hasWritten |= !writes.isEmpty();
             return writes;
         });
+    }
+
+    private void requireFinishable(Item row, Steps steps) {
+        Update rest = StagedRows.finishing(row, steps);
+        if (!rest.actions().isEmpty() && !RowRoom.fits(rest.applyTo(row))) {
+            throw RowRoom.lacking(before, row);
+        }
+    }
+
+    /** Returns a staging for which a row has room. A draft can bring the old values back by itself, so they may go at once there. */
+    private Update fitting(Item row, Update staging, Steps steps) {
+        Item withBoth = staging.actions().isEmpty() ? row : staging.applyTo(row);
+        requireFinishable(withBoth, steps);
+        if (staging.actions().isEmpty() || RowRoom.fits(withBoth)) {
+            return staging;
+        } else if (!context.execution().isInDraft()) {
+            throw RowRoom.lackingForBoth(before, row);
+        }
+        List<Update.Action> actions = new ArrayList<>(staging.actions());
+        Stream.concat(
+                        steps.removed().stream(),
+                        staged.stream().filter(name -> Truth.isKnown(withBoth.get(StagedRows.attribute(name)))))
+                .distinct()
+                .forEach(name -> actions.add(new Update.Remove(Path.of(name))));
+        return new Update(actions);
     }
 
     /** No statement reads a new hidden attribute yet, so that is written in its place. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * after it finishes the change. The owner therefore knows the outcome from its own {@link #stage}. For one thread.
  */
 final class ChangeLease implements Fence, AutoCloseable {
-    private static final Duration ON_PARTITA = Duration.ofSeconds(10);
+    static final Duration ON_PARTITA = Duration.ofSeconds(10);
     private static final Duration ELSEWHERE = Duration.ofMinutes(1);
     private static final int RENEWALS = 4;
 
@@ -86,6 +86,10 @@ final class ChangeLease implements Fence, AutoCloseable {
                 && (change.renewed() == PendingChange.RELEASED
                         || catalog.leases()
                                 .hasExpired(held.name(), List.of(change.owner(), change.renewed()), duration(catalog)));
+    }
+
+    static boolean isAtWorkInProcess(String owner) {
+        return LIVING.containsKey(owner);
     }
 
     /** The table as the lease has left it. */

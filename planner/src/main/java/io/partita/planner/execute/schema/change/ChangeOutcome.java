@@ -19,6 +19,10 @@ record ChangeOutcome(Settling settling) {
         try (lease) {
             work.run();
         } catch (QueryException | StoreException failure) {
+            if (settling.context().execution().isInDraft()) {
+                // The draft takes the whole statement back.
+                throw failure;
+            }
             switch (lease.stage()) {
                 case PREPARING -> throw lease.isLost() ? StoreException.schemaChanged(name) : failure;
                 case COMMIT_UNKNOWN ->

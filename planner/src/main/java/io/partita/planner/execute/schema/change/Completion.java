@@ -1,10 +1,11 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.access.KeyValues;
@@ -17,9 +18,12 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.CapacityPlan;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the steps of a pending change, which finish it or take it back. */
 record Completion(ChangeContext context, RelatedTables related) {
@@ -39,12 +43,7 @@ record Completion(ChangeContext context, RelatedTables related) {
         }
         steps.droppedIndexes().forEach(index -> new IndexWork(context, lease).drop(name, index));
         if (steps.changeRows() && !convert(lease, steps)) {
-            context.forEachPage(
-                    lease.table(),
-                    "rewriting " + name,
-                    lease,
-                    rows -> context.send(
-                            lease, held -> StagedRows.writes(held, rows, row -> StagedRows.finishing(row, steps))));
+            context.forEachPage(lease.table(), "rewriting " + name, lease, rows -> rewrite(lease, steps, rows));
         }
         if (!isDropped || !steps.announces()) {
             relate(lease, steps, isDropped ? Set.of() : RelatedTables.parents(rules, name));
@@ -78,12 +77,48 @@ record Completion(ChangeContext context, RelatedTables related) {
         }
     }
 
+    /** One row that the store refuses must not keep its table out of reach. So it goes without the defaults, or else stays as it is. */
+    private void rewrite(ChangeLease lease, Steps steps, List<Item> rows) {
+        if (tryFinish(lease, rows, row -> StagedRows.finishing(row, steps)) == null) {
+            return;
+        }
+        for (Item row : rows) {
+            QueryException refusal = tryFinish(lease, List.of(row), same -> StagedRows.finishing(row, steps));
+            if (refusal != null) {
+                QueryException again =
+                        tryFinish(lease, List.of(row), same -> StagedRows.finishing(row, steps, Map.of()));
+                RowRoom.warn(
+                        context,
+                        lease.table(),
+                        row,
+                        String.valueOf(
+                                Objects.requireNonNullElse(again, refusal).getMessage()));
+            }
+        }
+    }
+
+    /** Returns the refusal of a row for its own values, or null. A draft can still take the change back, so there it throws. */
+    private @Nullable QueryException tryFinish(ChangeLease lease, List<Item> rows, Function<Item, Update> change) {
+        try {
+            context.send(lease, held -> StagedRows.writes(held, rows, change));
+            return null;
+        } catch (QueryException failure) {
+            if (!context.execution().isInDraft()
+                    && failure.getCause() instanceof StoreException cause
+                    && cause.code() == ErrorCode.VALIDATION
+                    && !cause.isSchemaChanged()) {
+                return failure;
+            }
+            throw failure;
+        }
+    }
+
     /** Returns false if the rows have to be rewritten one by one. */
     private boolean convert(ChangeLease lease, Steps steps) {
         return steps.staged().isEmpty()
                 && context.worksOnline(lease.table())
                 && lease.convert(
-                        new Conversion(Map.of(), Set.copyOf(steps.removed()), steps.fills()),
+                        steps.conversion(),
                         steps.withoutRows(),
                         lease.table().definition().schema(),
                         false);

@@ -61,6 +61,12 @@ record DraftCompletion(ChangeContext context) {
         if (!ChangeLease.hasExpired(journal, context)) {
             return false;
         }
+        takeOver(journal);
+        return true;
+    }
+
+    /** Ends the commit of a journal, unless its lease has been renewed since it was described. */
+    void takeOver(SqlTable journal) {
         try (ChangeLease lease = new ChangeLease(context, journal, true)) {
             lease.hold(journal.rules().change().steps());
             context.catalog().leases().forget(journal.name());
@@ -69,7 +75,6 @@ record DraftCompletion(ChangeContext context) {
             }
             finish(lease, DraftVerdict.settle(context, lease));
         }
-        return true;
     }
 
     private static boolean isOvertaken(RuntimeException failure) {
@@ -166,7 +171,7 @@ record DraftCompletion(ChangeContext context) {
     private SqlTable reshape(ChangeLease journal, SqlTable table, DraftVerdict.Fate fate) {
         PendingChange change = table.rules().change();
         if (fate.isEmptied()) {
-            new Truncation(context, journal).truncate(table.name());
+            new Truncation(context, journal).truncate(table);
         }
         change.steps().droppedIndexes().forEach(index -> new IndexWork(context, journal).drop(table.name(), index));
         TableSchema applied = marked(
@@ -231,7 +236,7 @@ record DraftCompletion(ChangeContext context) {
     }
 
     /** New indexes become an ordinary change, beside which queries go on. */
-    private void release(SqlTable table) {
+    void release(SqlTable table) {
         PendingChange change = table.rules().change();
         TableSchema schema =
                 table.rules().withChange(null).in(table.definition().schema());

@@ -46,6 +46,7 @@ final class OnlineRenaming {
         if (!context.worksOnline(before) || !onlyRenames() || conversion.breaksStreamOf(before.definition())) {
             return false;
         }
+
         ChangeLease lease = new ChangeLease(context, before, true);
         new ChangeOutcome(settling).run(lease, before.name(), () -> run(lease, whenHeld));
         return lease.stage() == ChangeLease.Stage.COMMITTED;
@@ -117,10 +118,23 @@ final class OnlineRenaming {
     }
 
     private boolean areUnused(List<String> names, ChangeLease lease) {
+        if (conversion.growth() > 0) {
+            // No condition of the store tests whether a row has room for longer names.
+            return !context.hasPage(before, null, lease, rows -> {
+                conversion.overflowing(rows).findFirst().ifPresent(row -> {
+                    throw RowRoom.lacking(before, row);
+                });
+                return rows.stream().anyMatch(row -> names.stream().anyMatch(name -> row.get(name) != null));
+            });
+        }
         List<Condition> tests = names.stream()
                 .<Condition>map(name -> new Condition.Exists(Path.of(name)))
                 .toList();
         return tests.isEmpty()
-                || !context.hasRow(before, tests.size() == 1 ? tests.get(0) : new Condition.Or(tests), lease);
+                || !context.hasPage(
+                        before,
+                        tests.size() == 1 ? tests.get(0) : new Condition.Or(tests),
+                        lease,
+                        rows -> !rows.isEmpty());
     }
 }

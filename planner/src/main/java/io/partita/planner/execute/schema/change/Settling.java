@@ -15,6 +15,7 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
@@ -39,12 +40,15 @@ record Settling(ChangeContext context) {
      */
     @Nullable
     SqlTable idle(String name, TableIntent intent) {
+        Duration asked = context.execution().options().transactions().lockTimeout();
+        // A client that has not lowered its time-out waits long enough to take over from a dead owner.
         return await(
                 name,
                 intent,
-                Collections.max(List.of(
-                        context.execution().options().transactions().lockTimeout(),
-                        ChangeLease.duration(context.catalog()).plusSeconds(1))));
+                asked.compareTo(TransactionOptions.DEFAULT.lockTimeout()) < 0
+                        ? asked
+                        : Collections.max(List.of(
+                                asked, ChangeLease.duration(context.catalog()).plusSeconds(1))));
     }
 
     /** Waits for the end of a change that this client has committed, for as long as the statement may run. */
@@ -118,7 +122,7 @@ record Settling(ChangeContext context) {
      *
      * @param held the table of this name, or its successor
      */
-    private boolean takeOver(SqlTable held, String name) {
+    boolean takeOver(SqlTable held, String name) {
         PendingChange change = held.rules().change();
         ChangeLease lease = new ChangeLease(context, held, true);
         try (lease) {

@@ -15,6 +15,7 @@ import io.partita.planner.model.constraint.PendingChange.Steps;
 import io.partita.planner.model.expression.Hidden;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -31,6 +32,10 @@ final class StagedRows {
 
     /** What finishes a row; nothing if it is finished. */
     static Update finishing(Item row, Steps steps) {
+        return finishing(row, steps, steps.fills());
+    }
+
+    static Update finishing(Item row, Steps steps, Map<String, AttributeValue> fills) {
         List<Update.Action> actions = new ArrayList<>();
         for (String target : steps.staged()) {
             AttributeValue value = row.get(attribute(target));
@@ -42,7 +47,7 @@ final class StagedRows {
                                 : new Update.SetTo(Path.of(target), new Update.Constant(value)));
             }
         }
-        new TreeMap<>(steps.fills()).forEach((column, value) -> {
+        new TreeMap<>(fills).forEach((column, value) -> {
             if (row.get(column) == null) {
                 actions.add(new Update.SetTo(
                         Path.of(column), new Update.IfNotExists(Path.of(column), new Update.Constant(value))));

@@ -6,6 +6,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
@@ -20,11 +21,13 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.execute.schema.change.DraftedTable;
+import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.StoredItems;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -65,6 +68,9 @@ final class DraftRows {
     private boolean isWritten;
     private boolean isComplete;
     private boolean isSourceCounted;
+
+    /** No converted row of the source has more bytes. */
+    private int mostSourceBytes = ItemSize.MAX_ITEM_BYTES;
 
     /** Whether the scratch table may have rows that the commit must not write. */
     private boolean hasCopies;
@@ -114,10 +120,13 @@ final class DraftRows {
     /** Returns converted copies, so that a savepoint can come back to these. */
     DraftRows converted(DraftedTable table, Conversion more) {
         DraftRows next = new DraftRows(base, scratch, spending, table, lineage);
+        measureSource(table, more);
+        next.mostSourceBytes = mostSourceBytes + more.growth();
         for (String own : Stream.of(deleted, rows)
                 .filter(name -> name != null && isWritten)
                 .toList()) {
             pages(options -> scratch.store().scan(new ScanRequest(own, null, 0, 1, options)), items -> {
+                requireRoom(table, more, items);
                 spending.accept(items.stream().mapToLong(Item::sizeBytes).sum());
                 next.put(items.stream()
                         .map(item -> own.equals(rows)
@@ -129,6 +138,33 @@ final class DraftRows {
         next.hasCopies = hasCopies;
         next.isComplete |= isComplete && isWritten;
         return next;
+    }
+
+    /** The draft holds the source, so one scan usually serves all its conversions. */
+    private void measureSource(DraftedTable table, Conversion more) {
+        if (source == null || more.growth() == 0 || mostSourceBytes + more.growth() <= ItemSize.MAX_ITEM_BYTES) {
+            return;
+        }
+        int safe = ItemSize.MAX_ITEM_BYTES - conversion.growth() - more.growth();
+        IntSummaryStatistics sizes = new IntSummaryStatistics();
+        pages(options -> base.scan(new ScanRequest(source, null, 0, 1, options)), items -> {
+            for (Item item : items) {
+                sizes.accept(item.sizeBytes());
+                if (item.sizeBytes() > safe) {
+                    requireRoom(
+                            table,
+                            more,
+                            List.copyOf(get(List.of(KeyValues.of(key, item))).values()));
+                }
+            }
+        });
+        mostSourceBytes = Math.max(0, sizes.getMax()) + conversion.growth();
+    }
+
+    private void requireRoom(DraftedTable table, Conversion more, List<Item> items) {
+        more.overflowing(items).findFirst().ifPresent(row -> {
+            throw RowRoom.lacking("the row " + new ItemId(table.name(), KeyValues.of(key, row)).text(key));
+        });
     }
 
     /** Returns the rows of some keys. The keys of absent rows are left out. */

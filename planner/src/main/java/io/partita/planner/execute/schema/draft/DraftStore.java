@@ -9,6 +9,7 @@ import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -49,6 +50,7 @@ import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.DraftedTable;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftState.Slot;
+import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.MergedWrite;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
@@ -75,6 +77,7 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     private final DraftTables tables;
     private final DraftReads reads;
     private final UndoLog undo;
+    private volatile boolean isRehearsing;
 
     /** A state to which the draft can return. */
     public static final class Mark {
@@ -110,6 +113,11 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     public void serve(Execution statement, boolean writesWhileReading) {
         tables.serve(statement);
         reads.setWriting(writesWhileReading);
+    }
+
+    /** While this is set, numbers come from its own copies of the sequences. */
+    public void setRehearsing(boolean rehearsing) {
+        isRehearsing = rehearsing;
     }
 
     /** Makes it hold each table that it reads from now on. */
@@ -245,9 +253,28 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public WriteResponse write(WriteRequest request) {
+        if (isRehearsing
+                && request instanceof WriteRequest.UpdateItem drawing
+                && drawing.table().equals(SystemTable.SEQUENCES.tableName())
+                && DraftWrites.bypasses(request, tables.state())) {
+            copySequence(drawing);
+        }
         return DraftWrites.bypasses(request, tables.state())
                 ? base.write(request)
                 : writeEach(List.of(request)).get(0).response();
+    }
+
+    /** It reads the sequence by drawing no numbers, because the user may have no other right on it. */
+    private void copySequence(WriteRequest.UpdateItem drawing) {
+        Update none = new Update(drawing.update().actions().stream()
+                .<Update.Action>map(action -> new Update.Add(action.path(), AttributeValue.of(0)))
+                .toList());
+        Item sequence = base.write(new WriteRequest.UpdateItem(drawing.table(), drawing.key(), none, drawing.options()))
+                .attributes();
+        reads.locked(() -> {
+            tables.set(tables.state().with(new ItemId(drawing.table(), drawing.key()), sequence, sequence), false);
+            return drawing;
+        });
     }
 
     @Override
@@ -404,7 +431,7 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public Backups backups() {
-        return base.backups();
+        return new DraftBackups(base.backups(), this::origin);
     }
 
     @Override

@@ -217,7 +217,7 @@ final class ForeignKeys {
      * @throws QueryException FOREIGN_KEY_VIOLATION
      */
     void finish() {
-        lostParents.forEach(lost -> checks.checkOrDefer(lost, ReferenceChecks::checkChildless));
+        lostParents.forEach(lost -> checks.checkOrDefer(WaitingReference.Kind.LOST_PARENT, lost));
         // A parent whose key is known is locked first, and so is read only once.
         items.lock(newChildren.stream()
                 .filter(found -> found.reference().guard() == null)
@@ -233,7 +233,7 @@ final class ForeignKeys {
                     reference.firstKey(),
                     ids.stream().map(ItemId::key).toList()));
         }
-        newChildren.forEach(found -> checks.checkOrDefer(found, ReferenceChecks::checkParent));
+        newChildren.forEach(found -> checks.checkOrDefer(WaitingReference.Kind.NEW_CHILD, found));
         lostParents.clear();
         newChildren.clear();
     }

@@ -133,7 +133,7 @@ public record Reference(
         return renamed(parentRow, key.referenced(), key.columns());
     }
 
-    private static Item renamed(Item row, List<String> from, List<String> to) {
+    static Item renamed(Item row, List<String> from, List<String> to) {
         Map<String, AttributeValue> values = new HashMap<>();
         for (int i = 0; i < from.size(); i++) {
             AttributeValue value = row.get(from.get(i));

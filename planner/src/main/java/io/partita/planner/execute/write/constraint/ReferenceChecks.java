@@ -17,7 +17,6 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -77,21 +76,26 @@ record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
     }
 
     /** A check that passes now needs no second run: a later statement that breaks the key makes a check of its own. */
-    void checkOrDefer(Found found, BiConsumer<ReferenceChecks, Found> check) {
+    void checkOrDefer(WaitingReference.Kind kind, Found found) {
         try {
-            check.accept(this, found);
+            kind.check(this, found);
         } catch (QueryException failure) {
             // The later check keeps neither these items nor the time-out of the statement.
             Arguments lasting = new Arguments(List.of(), arguments.now(), arguments.timeZone());
-            long sameWrite = write;
             if (failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
-                    || !items.defer(
-                            found.reference().key(),
-                            found.row(),
-                            later -> check.accept(new ReferenceChecks(later, lasting, sameWrite), found))) {
+                    || !items.defer(new WaitingReference(kind, found, lasting, write), found.row())) {
                 throw failure;
             }
         }
+    }
+
+    /** Checks the parent of one child that has the values of a row. That proves it for all such children. */
+    void checkParentOfAny(Found values) {
+        Reference reference = values.reference();
+        forEachChild(reference, reference.asParent(values.row()), child -> {
+            checkParent(new Found(reference, items.read(child)));
+            return false;
+        });
     }
 
     void checkChildless(Found lost) {

@@ -18,14 +18,12 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.query.memory.HeapSize;
-import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.ItemRow;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -197,8 +195,8 @@ public final class CurrentItems {
     }
 
     /** Lets a failed check of a row run again at the commit, or after the last part of its statement. Returns false if it cannot wait. */
-    public boolean defer(TableConstraint.ForeignKey key, Item row, Consumer<CurrentItems> check) {
-        return transaction.defer(key, HeapSize.of(new ItemRow(row)), check);
+    public boolean defer(DeferredCheck check, Item row) {
+        return transaction.defer(check, HeapSize.of(new ItemRow(row)));
     }
 
     /** Whether the transaction writes a part of a statement into a draft. */

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
@@ -29,13 +28,13 @@ record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PSta
     /** So many checks share what they have read. */
     private static final int CHECKS_AT_A_TIME = 100;
 
-    /** A check that has failed once. It throws if it fails again. */
-    record Check(ForeignKey key, StatementOrigin origin, long bytes, Consumer<CurrentItems> again) {
+    record Check(DeferredCheck again, StatementOrigin origin, long bytes) {
         void run(CurrentItems items) {
             try {
-                again.accept(items);
+                again.run(items);
             } catch (QueryException failure) {
-                throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION || !key.isDeferrable()
+                throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
+                                || !again.key().isDeferrable()
                         ? failure
                         : QueryException.of(
                                 failure.code(),
@@ -63,15 +62,33 @@ record DeferredChecks(@Nullable Boolean ofAll, Map<String, Boolean> byName, PSta
                 : new DeferredChecks(ofAll, modes, waiting, bytes);
     }
 
-    /** Runs the checks that are no longer deferred, the oldest first, and returns what remains. */
-    DeferredChecks afterDue(Supplier<CurrentItems> items) {
+    /** The same after a definition, which may have renamed or dropped keys, their tables and their columns. */
+    DeferredChecks after(KeySuccession keys) {
+        Map<String, Boolean> modes = new HashMap<>(byName);
+        keys.forEachName((former, name) -> modes.compute(name, (same, mode) -> byName.getOrDefault(former, mode)));
+        DeferredChecks following = new DeferredChecks(ofAll, modes, ConsPStack.empty(), 0);
+        for (Check check : oldestFirst()) {
+            DeferredCheck next = keys.of(check.again());
+            if (next != null) {
+                following = following.with(new Check(next, check.origin(), check.bytes()));
+            }
+        }
+        return following;
+    }
+
+    private List<Check> oldestFirst() {
         List<Check> checks = new ArrayList<>(waiting);
         Collections.reverse(checks);
+        return checks;
+    }
+
+    /** Runs the checks that are no longer deferred, the oldest first, and returns what remains. */
+    DeferredChecks afterDue(Supplier<CurrentItems> items) {
         DeferredChecks remaining = new DeferredChecks(ofAll, byName, ConsPStack.empty(), 0);
         CurrentItems current = null;
         int done = 0;
-        for (Check check : checks) {
-            if (defers(check.key())) {
+        for (Check check : oldestFirst()) {
+            if (defers(check.again().key())) {
                 remaining = remaining.with(check);
             } else {
                 current = done++ % CHECKS_AT_A_TIME == 0 ? items.get() : current;

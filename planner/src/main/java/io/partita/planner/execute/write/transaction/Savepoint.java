@@ -10,6 +10,7 @@ public final class Savepoint {
     private final PStack<ItemId> blindWrites;
     private final PStack<TrackedItem> spareChecks;
     private final DeferredChecks deferred;
+    private final UsedTables tables;
 
     Savepoint(
             TrackedItems items,
@@ -17,7 +18,9 @@ public final class Savepoint {
             PStack<ItemId> blindWrites,
             PStack<TrackedItem> spareChecks,
             DeferredChecks deferred,
-            int locks) {
+            int locks,
+            UsedTables tables) {
+        this.tables = tables;
         this.locks = locks;
         this.deferred = deferred;
         this.items = items;
@@ -51,5 +54,10 @@ public final class Savepoint {
 
     DeferredChecks deferred() {
         return deferred;
+    }
+
+    /** The definitions by which its items were made. */
+    UsedTables tables() {
+        return tables;
     }
 }

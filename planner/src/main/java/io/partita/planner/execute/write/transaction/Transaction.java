@@ -15,10 +15,10 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.access.ReadState;
 import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.model.catalog.SqlCatalog;
-import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.path.AccessPath;
+import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
@@ -257,11 +257,17 @@ public final class Transaction {
     public synchronized Savepoint save() {
         TransactionLocks owner = locks;
         return new Savepoint(
-                items, keptReads.size(), blindWrites, spareChecks, deferred, owner == null ? 0 : owner.mark());
+                items, keptReads.size(), blindWrites, spareChecks, deferred, owner == null ? 0 : owner.mark(), tables);
     }
 
     /** Takes back what was written since, with its locks. Recorded locks stay held, and what the commit has to check of reads stays. */
     public synchronized void restore(Savepoint savepoint) {
+        if (tables.wereFlushedSince(savepoint.tables())) {
+            // The later reads are of a state of the draft that goes now. The draft holds their tables, so they need no
+            // check.
+            tables = tables.backTo(savepoint.tables());
+            keptReads.subList(savepoint.keptReads(), keptReads.size()).clear();
+        }
         TrackedItems restored = savepoint.items();
         for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
             TrackedItem then = restored.get(id);
@@ -380,8 +386,8 @@ public final class Transaction {
             items = TrackedItems.NONE;
             blindWrites = ConsPStack.empty();
             spareChecks = ConsPStack.empty();
+            tables = tables.flushed();
         }
-        forgetIdleTables();
     }
 
     /** Returns the request that decides its draft: these writes, with the checks of its locks and of the ranges that it read before. */
@@ -426,6 +432,11 @@ public final class Transaction {
         maxHeapBytes = options.maxIntermediateBytes();
     }
 
+    /** Lets the checks that it has put off follow a definition that its draft has just executed. */
+    public synchronized void follow(Plan.Defining definition, SqlCatalog catalog) {
+        deferred = deferred.after(new KeySuccession(definition, catalog));
+    }
+
     /** Ends a statement that was written in parts, with the checks that a part could not pass alone. */
     public void checkParts() {
         check(deferred, relief);
@@ -448,18 +459,19 @@ public final class Transaction {
      *
      * @param bytes the heap that the check takes
      */
-    boolean defer(TableConstraint.ForeignKey key, long bytes, Consumer<CurrentItems> check) {
+    boolean defer(DeferredCheck check, long bytes) {
         Transaction keeper = Objects.requireNonNullElse(outer, this);
-        boolean canWait =
-                outer == null ? takesStatements && deferred.defers(key) : keeper.deferred.bytes() < keeper.maxHeapBytes;
+        boolean canWait = outer == null
+                ? takesStatements && deferred.defers(check.key())
+                : keeper.deferred.bytes() < keeper.maxHeapBytes;
         if (canWait) {
-            keeper.putOff(key, bytes, check);
+            keeper.putOff(check, bytes);
         }
         return canWait;
     }
 
-    private synchronized void putOff(TableConstraint.ForeignKey key, long bytes, Consumer<CurrentItems> check) {
-        deferred = deferred.with(new DeferredChecks.Check(key, latest, bytes, check));
+    private synchronized void putOff(DeferredCheck check, long bytes) {
+        deferred = deferred.with(new DeferredChecks.Check(check, latest, bytes));
     }
 
     private synchronized TrackedItems withSpareChecks() {

@@ -18,10 +18,18 @@ final class UsedTables {
     private final Function<String, TableDescription> catalog;
     private final Map<String, Use> uses = new ConcurrentHashMap<>();
 
+    /** How often the transaction had been flushed into its draft when these uses began. */
+    private final int flushes;
+
     private record Use(TableDescription description, Set<String> indexed) {}
 
     UsedTables(Function<String, TableDescription> catalog) {
+        this(catalog, 0);
+    }
+
+    private UsedTables(Function<String, TableDescription> catalog, int flushes) {
         this.catalog = catalog;
+        this.flushes = flushes;
     }
 
     /** The definition that the table has now. */
@@ -84,8 +92,22 @@ final class UsedTables {
 
     /** The same uses, with another catalog for those to come. */
     UsedTables in(Function<String, TableDescription> other) {
-        UsedTables moved = new UsedTables(other);
+        UsedTables moved = new UsedTables(other, flushes);
         moved.uses.putAll(uses);
         return moved;
+    }
+
+    /** Begins new uses after a flush. These stay as they are, for the savepoints before it. */
+    UsedTables flushed() {
+        return new UsedTables(catalog, flushes + 1);
+    }
+
+    boolean wereFlushedSince(UsedTables earlier) {
+        return flushes != earlier.flushes;
+    }
+
+    /** The uses of a savepoint, with this catalog for those to come. */
+    UsedTables backTo(UsedTables earlier) {
+        return earlier.in(catalog);
     }
 }

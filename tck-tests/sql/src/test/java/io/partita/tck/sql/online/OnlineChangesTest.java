@@ -65,20 +65,24 @@ class OnlineChangesTest {
     }
 
     @Test
-    void columnsComeAndGoWithoutALookAtTheRows() throws SQLException {
-        assertThat(change("ALTER TABLE orders ADD paid INT DEFAULT 7", () -> {}))
-                .isEmpty();
+    void columnsComeAndGoWithoutARewrite() throws SQLException {
+        assertThat(change(
+                        "ALTER TABLE orders ADD paid INT DEFAULT 7",
+                        () -> other.run("UPDATE orders SET code = 'longer' WHERE id = 1")))
+                .containsOnly("measuring orders");
         other.run("UPDATE orders SET paid = NULL WHERE id = 5");
         assertThat(other.run("SELECT SUM(paid) FROM orders")).containsExactly("8393");
-        assertThat(change("ALTER TABLE orders DROP paid, ADD due DATE NOT NULL DEFAULT '2027-01-01'", () -> {}))
+        assertThat(change("ALTER TABLE orders DROP code, ADD note TEXT", () -> {}))
                 .isEmpty();
+        assertThat(change("ALTER TABLE orders DROP paid, ADD due DATE NOT NULL DEFAULT '2027-01-01'", () -> {}))
+                .containsOnly("measuring orders");
         for (String column : List.of(
                 "paid DECIMAL(5, 2) NOT NULL DEFAULT -1.5",
                 "placed TIMESTAMP NOT NULL DEFAULT NOW()",
                 "state TEXT NOT NULL DEFAULT CAST('new' AS TEXT)")) {
             assertThat(change("ALTER TABLE orders ADD " + column, () -> {}))
                     .as(column)
-                    .isEmpty();
+                    .containsOnly("measuring orders");
         }
         owner.script(
                 "BACKUP TABLE orders\nRESTORE TABLE orders AS copy FROM BACKUP\nALTER TABLE copy ADD more INT DEFAULT 1");
@@ -280,5 +284,17 @@ class OnlineChangesTest {
             assertThat(state(() -> writer.run("COMMIT"))).isEqualTo("40001");
             assertThat(owner.run("SELECT code FROM orders WHERE id = 1")).containsExactly("kept");
         }
+    }
+
+    @Test
+    void aRowThatIsFilledBehindTheScanIsReported() throws SQLException {
+        owner.script("CREATE TABLE docs (id INT PRIMARY KEY, b TEXT)\nINSERT INTO docs (id) SELECT id FROM orders");
+        String first = other.run("SELECT id FROM docs LIMIT 1").get(0);
+        change(
+                "ALTER TABLE docs ADD state TEXT DEFAULT 'new'",
+                () -> other.run("UPDATE docs SET b = REPEAT('x', 409590) WHERE id = " + first));
+        assertThat((Throwable) owner.statement().getWarnings())
+                .hasMessageContaining("id = " + first)
+                .hasMessageContaining("400 KB");
     }
 }

@@ -3,12 +3,21 @@ package io.partita.tck.sql.preservation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.planner.model.constraint.PendingChange;
+import io.partita.planner.model.constraint.TableRules;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,6 +78,39 @@ class DraftsAtServerTest {
                         .hasMessageContaining("needs the permissions");
             }
             assertThat(number(admin, "SELECT SUM(round) FROM rounds")).isEqualTo(4_800);
+        }
+    }
+
+    /** The server carries out a journal with all rights. */
+    @Test
+    void onlyAnOwnerTiesATableToAJournal(@TempDir Path directory) throws Exception {
+        try (Installation server = new Installation(
+                        "",
+                        directory,
+                        Map.of("tagger", Installation.statement("Allow", "Describe* List* TagResource", "*")));
+                Connection admin = server.connect("admin", "");
+                StoreLease tagger = SharedStores.OF_THIS_JVM.lease(
+                        ConnectionUrl.parse(server.url("tagger", "execution=driver"), new Properties())
+                                .target())) {
+            Answers.run(admin, "CREATE TABLE wages (id INT PRIMARY KEY)");
+            TableDescription wages = tagger.items().describeTable("wages");
+            TableSchema schema = wages.definition().schema();
+            TableSchema marked = TableRules.of(schema)
+                    .withChange(new PendingChange(
+                            "tagger",
+                            PendingChange.RELEASED,
+                            PendingChange.Steps.truncating(schema),
+                            null,
+                            new PendingChange.DraftMark("partita_journal_0123abcd", 0, false)))
+                    .in(schema);
+            assertThatThrownBy(() -> tagger.items()
+                            .updateTable(new TableUpdate.Alter(
+                                    "wages",
+                                    "wages",
+                                    marked,
+                                    null,
+                                    wages.schemaStatus().version())))
+                    .hasMessageContaining("needs the permissions");
         }
     }
 

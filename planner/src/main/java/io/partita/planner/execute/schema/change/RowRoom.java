@@ -1,0 +1,84 @@
+package io.partita.planner.execute.schema.change;
+
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemSize;
+import io.partita.engine.api.table.Conversion;
+import io.partita.planner.execute.write.WriteKeys;
+import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
+import java.util.function.Consumer;
+
+/** Refuses a change of columns for which a row has no room. That has to happen before the commit, because nothing can take the change back afterwards. */
+public final class RowRoom {
+    private RowRoom() {}
+
+    /** A row has room for its new values, but not beside the old ones. A draft can make such a change. */
+    private static final class NoRoomForBoth extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    static QueryException lacking(SqlTable table, Item row) {
+        return lacking(name(table, row));
+    }
+
+    /** Returns the refusal of a change for a row, which a message calls by this name. */
+    public static QueryException lacking(String row) {
+        return new QueryException(
+                QueryErrorCode.VALUE_TOO_LARGE,
+                row + " would have more than 400 KB after the change; shorten or delete that row first");
+    }
+
+    static QueryException lackingForBoth(SqlTable table, Item row) {
+        return QueryException.of(
+                QueryErrorCode.VALUE_TOO_LARGE,
+                name(table, row)
+                        + " would have more than 400 KB while it holds its old and new values; shorten that row, or add a column and move the values with UPDATE",
+                new NoRoomForBoth());
+    }
+
+    /** Whether a definition has failed only because it did not run in a draft. It has then changed nothing. */
+    public static boolean callsForDraft(QueryException failure) {
+        return failure.getCause() instanceof NoRoomForBoth;
+    }
+
+    private static String name(SqlTable table, Item row) {
+        String key = WriteKeys.ofRow(table, row);
+        return (key.isEmpty() ? "a row" : "the row with " + key) + " of table \"" + table.name() + '"';
+    }
+
+    static boolean fits(Item row) {
+        return row.sizeBytes() <= ItemSize.MAX_ITEM_BYTES;
+    }
+
+    /** Scans a table before a conversion, while its writers go on. */
+    static void require(ChangeContext context, SqlTable table, Conversion conversion) {
+        forEachOverflowing(context, table, conversion, row -> {
+            throw lacking(table, row);
+        });
+    }
+
+    /** A draft checks its conversions itself, which spares it a copy of the table. */
+    static void forEachOverflowing(
+            ChangeContext context, SqlTable table, Conversion conversion, Consumer<Item> action) {
+        if (conversion.growth() > 0 && !context.execution().isInDraft()) {
+            try (ChangeLease none = new ChangeLease(context, table, false)) {
+                context.forEachPage(
+                        table,
+                        "measuring " + table.name(),
+                        none,
+                        rows -> conversion.overflowing(rows).forEach(action));
+            }
+        }
+    }
+
+    /** Reports a row that a committed change had to pass over. */
+    static void warn(ChangeContext context, SqlTable table, Item row, String reason) {
+        context.execution()
+                .warn(new Execution.Warning(
+                        Execution.Warning.NOT_ATOMIC,
+                        name(table, row) + " did not get its part of an ALTER TABLE (" + reason
+                                + "); correct that row with UPDATE, and run CHECK TABLE"));
+    }
+}
