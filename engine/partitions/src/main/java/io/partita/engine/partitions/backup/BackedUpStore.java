@@ -45,7 +45,7 @@ public final class BackedUpStore extends ReadThroughStore {
         if (closed.get()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The store is closed");
         } else if (service == null) {
-            service = new BackupService(engine, options);
+            service = new BackupService(engine, options, this);
         }
         return service;
     }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.backup;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backup;
@@ -41,14 +42,14 @@ final class BackupService implements Backups, Archive {
     private final BackgroundLoop rounds;
     private final BackgroundLoop tidying;
 
-    BackupService(EngineParts engine, ArchiveOptions options) {
+    BackupService(EngineParts engine, ArchiveOptions options, ItemStore database) {
         this.context = new BackupContext(engine, options);
         this.records = new BackupRecords(context);
         this.histories = new Histories(context, records);
         this.jobs = new JobRunner(context, new JobRecords(records.table));
         this.archiver = new Archiver(context, records, histories);
         this.housekeeping = new Housekeeping(context, records, histories, archiver, jobs);
-        this.backups = new OnDemandBackups(context, records, jobs, archiver);
+        this.backups = new OnDemandBackups(context, records, jobs, archiver, new BackupScope(context, database));
         this.points = new PointsInTime(context, records, histories, archiver, housekeeping);
         this.restores = new Restores(context, records, jobs, backups, points);
         jobs.serve(Job.Kind.BACKUP, backups);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the jobs that this process has accepted. The leading process also takes over those whose owners are silent. Safe for any number of threads. */
@@ -56,6 +57,11 @@ final class JobRunner {
 
     /** See {@link Archive#start}. */
     Job start(Job job, long bytes) {
+        return start(job, () -> bytes <= BackupContext.SMALL_BYTES);
+    }
+
+    /** @param isQuick is asked after the preparation, whether the job can be done before its caller gets an answer */
+    Job start(Job job, BooleanSupplier isQuick) {
         makeRoom(job);
         JobRun run = new JobRun(context, records, Objects.requireNonNull(works.get(job.kind())), job);
         String id = JobRecords.id(job.kind(), job.id());
@@ -69,7 +75,7 @@ final class JobRunner {
                 throw runs(run);
             }
             prepare(run);
-            if (bytes <= BackupContext.SMALL_BYTES) {
+            if (isQuick.getAsBoolean()) {
                 context.attempt(run.name(), run::attempt);
             }
             return run.job();

@@ -9,8 +9,6 @@ import io.partita.engine.api.backup.RecoveryWindow;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.restore.SavedSequences;
-import io.partita.engine.api.system.SystemTable;
-import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.partitions.archive.ArchiveFiles;
@@ -19,32 +17,31 @@ import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.SegmentWriter;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
-import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.Cut;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes, finds and deletes backups. A backup is a base of its own, so it depends on nothing else in the archive. Safe for any number of threads. */
 final class OnDemandBackups implements JobWork {
     private static final String NAME = "name";
-    private static final String TABLES = "tables";
+    private static final int MOST_LOOKS = 100;
 
     private final BackupContext context;
     private final BackupRecords records;
     private final JobRunner jobs;
     private final Archiver archiver;
     private final Labels labels;
+    private final BackupScope scope;
 
     /** By label, the snapshots that were opened before the callers got their answers. A further attempt opens a later one. */
     private final Map<String, Frozen> prepared = new ConcurrentHashMap<>();
@@ -56,7 +53,9 @@ final class OnDemandBackups implements JobWork {
      */
     private record Frozen(Cut cut, List<Table> tables, Map<Integer, TableSchema> schemas) {}
 
-    OnDemandBackups(BackupContext context, BackupRecords records, JobRunner jobs, Archiver archiver) {
+    OnDemandBackups(
+            BackupContext context, BackupRecords records, JobRunner jobs, Archiver archiver, BackupScope scope) {
+        this.scope = scope;
         this.context = context;
         this.records = records;
         this.jobs = jobs;
@@ -66,20 +65,18 @@ final class OnDemandBackups implements JobWork {
 
     List<Backup> create(@Nullable String table, String name) {
         Backup.checkName(name);
-        List<Table> tables = table != null
-                ? List.of(context.table(table))
-                : context.catalog().visible().tables().stream()
-                        .filter(each -> !SystemTable.isPassing(each.name()))
-                        .toList();
+        List<Table> tables = table != null ? List.of(context.table(table)) : scope.all();
         if (tables.isEmpty()) {
             return List.of();
         }
         ArchiveFiles unused = records.checkedFiles();
         Instant now = context.host.now();
         String label = labels.next(now);
-        String ids = tables.stream().map(each -> Integer.toString(each.id())).collect(Collectors.joining(" "));
-        Job job = new Job(Job.Kind.BACKUP, label, now, Map.of(NAME, name, TABLES, ids), null);
-        jobs.start(job, tables.stream().mapToLong(context::bytes).sum()).unlessFailed();
+        Map<String, String> parts = new HashMap<>(BackupScope.parts(table, tables));
+        parts.put(NAME, name);
+        Job job = new Job(Job.Kind.BACKUP, label, now, parts, null);
+        boolean isSmall = tables.stream().mapToLong(context::bytes).sum() <= BackupContext.SMALL_BYTES;
+        jobs.start(job, () -> isSmall && prepared.containsKey(label)).unlessFailed();
         List<Backup> begun =
                 records.backups(label).stream().map(StoredBackup::backup).toList();
         // A job that has failed in the background has removed them already. The caller learns why when it follows the
@@ -92,44 +89,45 @@ final class OnDemandBackups implements JobWork {
                 : begun;
     }
 
-    private List<Table> tables(Job job) {
-        Catalog catalog = context.catalog();
-        List<Table> tables = Stream.of(job.text(TABLES).split(" "))
-                .map(id -> catalog.table(Integer.parseInt(id)))
-                .filter(Objects::nonNull)
-                .toList();
-        if (tables.size() < job.text(TABLES).split(" ").length) {
-            throw new StoreException(
-                    ErrorCode.RESOURCE_NOT_FOUND, "A table was dropped or truncated before its backup was complete");
+    /** Opens the snapshot of a job and reports it, or returns null if a table is in a commit or has just changed. The snapshot is released if anything fails. */
+    private @Nullable Frozen tryFreeze(Job job, Consumer<Frozen> report) {
+        List<Table> before = scope.of(job);
+        if (BackupScope.inCommit(before).isPresent()) {
+            return null;
         }
-        return tables;
+        Cut cut = context.cutAtOneMoment(before);
+        try {
+            // The items belong to a schema only if the table had it all the time. A whole commit can leave the same
+            // schema behind.
+            List<Table> after = scope.of(job);
+            if (!versions(after).equals(versions(before))) {
+                context.store.release(cut.snapshot());
+                return null;
+            }
+            Frozen frozen =
+                    new Frozen(cut, after, after.stream().collect(Collectors.toMap(Table::id, this::withSequences)));
+            report.accept(frozen);
+            return frozen;
+        } catch (RuntimeException failure) {
+            context.store.release(cut.snapshot());
+            throw failure;
+        }
     }
 
-    /** Opens the snapshot of a job and reports it. It is released if anything fails. */
-    private Frozen freeze(Job job, Consumer<Frozen> report) {
-        return SchemaAttempts.repeat(() -> {
-            List<Table> before = tables(job);
-            Cut cut = context.cutAtOneMoment(before);
-            try {
-                // The items belong to a schema only if the table had it before and after the snapshot was opened.
-                List<Table> after = tables(job);
-                for (int i = 0; i < after.size(); i++) {
-                    if (!after.get(i)
-                            .definition()
-                            .schema()
-                            .equals(before.get(i).definition().schema())) {
-                        throw StoreException.schemaChanged(after.get(i).name());
-                    }
-                }
-                Frozen frozen = new Frozen(
-                        cut, after, after.stream().collect(Collectors.toMap(Table::id, this::withSequences)));
-                report.accept(frozen);
+    private static Map<Integer, Long> versions(List<Table> tables) {
+        return tables.stream().collect(Collectors.toMap(Table::id, Table::version));
+    }
+
+    private Frozen freeze(Job job) {
+        for (int looks = 0; looks < MOST_LOOKS; looks++) {
+            scope.awaitCommits(job);
+            Frozen frozen = tryFreeze(job, later -> {});
+            if (frozen != null) {
                 return frozen;
-            } catch (RuntimeException failure) {
-                context.store.release(cut.snapshot());
-                throw failure;
             }
-        });
+        }
+        throw new StoreException(
+                ErrorCode.UNAVAILABLE, "The tables of the backup keep changing; take it when the migration has ended");
     }
 
     private TableSchema withSequences(Table table) {
@@ -138,12 +136,17 @@ final class OnDemandBackups implements JobWork {
 
     @Override
     public void prepare(Job job) {
-        prepared.put(job.id(), freeze(job, frozen -> recordBegun(job, frozen)));
+        Frozen frozen = tryFreeze(
+                job, opened -> recordBegun(job, opened.tables(), opened.cut().time()));
+        if (frozen == null) {
+            recordBegun(job, scope.of(job), context.micros());
+        } else {
+            prepared.put(job.id(), frozen);
+        }
     }
 
-    private void recordBegun(Job job, Frozen frozen) {
-        frozen.tables()
-                .forEach(table -> records.put(stored(job, table, frozen.cut().time(), null)));
+    private void recordBegun(Job job, List<Table> tables, long time) {
+        tables.forEach(table -> records.put(stored(job, table, time, null)));
     }
 
     /** @param base null while the backup is being made */
@@ -172,12 +175,19 @@ final class OnDemandBackups implements JobWork {
                 return;
             }
         }
-        Frozen frozen = first == null ? freeze(job, later -> {}) : first;
+        Frozen frozen = first == null ? freeze(job) : first;
         Cut cut = frozen.cut();
         try {
             ArchiveFiles archive = records.checkedFiles();
             jobs.checkOwned(job);
             earlier.forEach(stored -> archive.delete(stored.folder()));
+            if (first == null) {
+                // The tables may be others by now.
+                recordBegun(job, frozen.tables(), cut.time());
+                earlier.stream()
+                        .filter(stored -> !frozen.schemas().containsKey(stored.table()))
+                        .forEach(records::delete);
+            }
             List<StoredBackup> copies = new ArrayList<>();
             for (Table table : frozen.tables()) {
                 SegmentWriter base = SegmentWriter.ofBase(
@@ -193,6 +203,11 @@ final class OnDemandBackups implements JobWork {
             StoredBackup.write(archive, copies);
             jobs.checkOwned(job);
             publish(copies);
+        } catch (StoreException failure) {
+            // A database is backed up again without the table that has gone.
+            throw failure.code() == ErrorCode.RESOURCE_NOT_FOUND && BackupScope.isDatabase(job)
+                    ? new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(failure.getMessage()), failure)
+                    : failure;
         } finally {
             context.store.release(cut.snapshot());
         }

@@ -71,7 +71,8 @@ final class Restores implements JobWork {
                     request.target(),
                     request.group());
         }
-        if (schema.isHalfCommitted()) {
+        // A commit empties a table with a history row by row, before it gives the table its new schema.
+        if (schema.isHalfCommitted() || (request.label() == null && schema.isInCommit() && schema.hidesRows())) {
             throw StoreException.validation("At that time, table " + request.source()
                     + " had only a part of a transaction; restore an earlier or a later state");
         }
