@@ -206,7 +206,7 @@ class GoldenTest {
     }
 
     /** The files at some positions. At the level all, and if files are named, none is left out. */
-    private static List<Path> turn(IntPredicate positions) throws IOException {
+    static List<Path> turn(IntPredicate positions) throws IOException {
         List<Path> files = chosen();
         return IntStream.range(0, files.size())
                 .filter(i ->

@@ -68,15 +68,20 @@ class ReleasedGoldenTest {
             List<DynamicTest> tests = new ArrayList<>();
             for (Block block : blocks) {
                 List<String> released = answers.next();
-                tests.add(dynamicTest(
-                        name + " | " + block.title(),
-                        () -> differences.judge(
-                                block,
-                                observer -> assertThat(Transcript.outcome(scenario, block, observer))
-                                        .as(
-                                                "%s%nKeep the released answer. Only if it was wrong, list it in %s",
-                                                block.statement(), CORRECTED)
-                                        .isEqualTo(released))));
+                tests.add(dynamicTest(name + " | " + block.title(), () -> {
+                    if (properties.isEmpty()) {
+                        // The files were recorded with these reads between their statements, which can decide a
+                        // conflict.
+                        scenario.database().dump();
+                    }
+                    differences.judge(
+                            block,
+                            observer -> assertThat(Transcript.outcome(scenario, block, observer))
+                                    .as(
+                                            "%s%nKeep the released answer. Only if it was wrong, list it in %s",
+                                            block.statement(), CORRECTED)
+                                    .isEqualTo(released));
+                }));
             }
             tests.add(dynamicTest("close", () -> {
                 scenario.close();

@@ -41,7 +41,7 @@ public final class Transcript implements BiFunction<List<String>, Map<String, St
             } else if (block.is("data")) {
                 scenario.load(block);
             } else {
-                Answer answer = scenario.execute(block);
+                Answer answer = scenario.ask(block, block.statement());
                 observer.accept(answer);
                 return Report.essence(block.with(Report.of(block, answer)));
             }

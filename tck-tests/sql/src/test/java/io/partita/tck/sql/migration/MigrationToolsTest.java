@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.ServingProcess;
 import io.partita.tck.sql.estimates.Client;
+import io.partita.tck.sql.production.Production;
+import io.partita.tck.sql.production.Tenant;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -16,6 +19,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import liquibase.Scope;
 import liquibase.command.CommandScope;
 import liquibase.resource.DirectoryResourceAccessor;
@@ -26,9 +30,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A migration of a real tool that fails leaves the dump as it was. Two processes then apply the corrected one once. */
-@Tag("extended")
+@Tag("ci")
 @Timeout(600)
 class MigrationToolsTest {
     private static final String FIRST = """
@@ -54,6 +59,7 @@ class MigrationToolsTest {
     private Path folder;
 
     @ParameterizedTest
+    @Tag("extended")
     @CsvSource({"flyway, true", "flyway, false", "liquibase, true", "liquibase, false"})
     void ofJava(String tool, boolean usesPgjdbc) throws Exception {
         check(tool, usesPgjdbc);
@@ -63,6 +69,44 @@ class MigrationToolsTest {
     @Tag("clients")
     void alembic() throws Exception {
         check("alembic", true);
+    }
+
+    static Stream<Boolean> drivers() {
+        return Stream.of(true, false).limit(Level.pick(1, 2));
+    }
+
+    @ParameterizedTest
+    @Tag("postgresql")
+    @Tag("production")
+    @MethodSource("drivers")
+    void flywayInProduction(boolean usesPgjdbc, @TempDir Path place) throws Exception {
+        checkInProduction(1, usesPgjdbc, place);
+    }
+
+    @ParameterizedTest
+    @Tag("extended")
+    @Tag("cluster")
+    @Tag("production")
+    @MethodSource("drivers")
+    void flywayOnThreeNodes(boolean usesPgjdbc, @TempDir Path place) throws Exception {
+        checkInProduction(3, usesPgjdbc, place);
+    }
+
+    private void checkInProduction(int processes, boolean usesPgjdbc, Path place) throws Exception {
+        try (Production production = new Production(place, processes);
+                Tenant tenant = production.newDatabase()) {
+            String own = tenant.url() + "&dialect=postgresql&edition=2";
+            check("flyway", usesPgjdbc ? tenant.urlOfPort() : own, own, () -> {
+                tenant.protect();
+                tenant.beginBackup();
+            });
+            assertThat(tenant.restoreBackups())
+                    .hasSize(2)
+                    .allSatisfy(tables ->
+                            assertThat(tables.containsKey("junk")).isNotEqualTo(tables.containsKey("offers")));
+            tenant.protect();
+            tenant.checkHistories();
+        }
     }
 
     private void check(String tool, boolean usesPort) throws Exception {
@@ -75,26 +119,32 @@ class MigrationToolsTest {
                 .awaitReady()) {
             String own = server.url() + "?dialect=postgresql&edition=2";
             String url = usesPort ? "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=ann" : own;
-            Files.writeString(folder.resolve("V1__first.sql"), FIRST);
-            Files.writeString(folder.resolve("log.yaml"), "databaseChangeLog: [" + changeSet("V1__first") + "]");
-            migrate(tool, url);
-            String before = dump(own);
+            check(tool, url, own, () -> {});
+        }
+    }
 
-            Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999"));
-            Files.writeString(
-                    folder.resolve("log.yaml"),
-                    "databaseChangeLog: [" + changeSet("V1__first") + ", " + changeSet("V2__second") + "]");
-            assertThatThrownBy(() -> migrate(tool, url)).hasMessageContaining("modest");
-            assertThat(dump(own)).contains("junk").isEqualTo(before);
+    private void check(String tool, String url, String own, Runnable beforeSecond) throws Exception {
+        Files.writeString(folder.resolve("V1__first.sql"), FIRST);
+        Files.writeString(folder.resolve("log.yaml"), "databaseChangeLog: [" + changeSet("V1__first") + "]");
+        migrate(tool, url);
+        beforeSecond.run();
+        String before = dump(own);
 
-            Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999999"));
-            FutureTask<Path> rival = new FutureTask<>(() -> migrate(tool, url));
-            new Thread(rival).start();
-            migrate(tool, url);
-            rival.get();
-            try (Client client = new Client(own)) {
-                assertThat(client.run(ROWS)).containsExactly(rowsOfPostgreSql()).containsExactly("1a500 2b2000");
-            }
+        Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999"));
+        Files.writeString(
+                folder.resolve("log.yaml"),
+                "databaseChangeLog: [" + changeSet("V1__first") + ", " + changeSet("V2__second") + "]");
+        assertThatThrownBy(() -> migrate(tool, url)).hasMessageContaining("modest");
+        assertThat(dump(own)).contains("junk").isEqualTo(before);
+
+        Files.writeString(folder.resolve("V2__second.sql"), SECOND.replace("LIMIT", "999999"));
+        FutureTask<Path> rival = new FutureTask<>(() -> migrate(tool, url));
+        new Thread(rival).start();
+        beforeSecond.run();
+        migrate(tool, url);
+        rival.get();
+        try (Client client = new Client(own)) {
+            assertThat(client.run(ROWS)).containsExactly(rowsOfPostgreSql()).containsExactly("1a500 2b2000");
         }
     }
 

@@ -1,12 +1,16 @@
 package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.partita.engine.api.item.Item;
 import io.partita.tck.fixtures.Level;
 import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
 import io.partita.tck.sql.golden.ServerHome;
+import io.partita.tck.sql.production.Production;
+import io.partita.tck.sql.production.Tenant;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,12 +19,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +73,58 @@ class SeededMigrationsTest {
         }
     }
 
+    @TestFactory
+    @Tag("production")
+    Stream<DynamicTest> inProduction(@TempDir Path folder) throws Exception {
+        return seedsIn(new Production(folder, 1));
+    }
+
+    @TestFactory
+    @Tag("extended")
+    @Tag("cluster")
+    @Tag("production")
+    Stream<DynamicTest> inProductionOnThreeNodes(@TempDir Path folder) throws Exception {
+        return seedsIn(new Production(folder, 3));
+    }
+
+    private static Stream<DynamicTest> seedsIn(Production production) {
+        return Seeds.several(Level.pick(1, SEEDS))
+                .mapToObj(seed -> dynamicTest("seed " + seed, () -> {
+                    try (Tenant tenant = production.newDatabase()) {
+                        compareBesideBackups(seed, tenant);
+                        tenant.protect();
+                        tenant.checkHistories();
+                    }
+                }))
+                .onClose(production::close);
+    }
+
+    /** A backup that begins beside the end of a transaction has all tables as they were before it, or as they are after it. */
+    private static void compareBesideBackups(long seed, Tenant tenant) throws Exception {
+        List<String> urls =
+                List.of(tenant.url() + "&dialect=postgresql&edition=2", tenant.urlOfPort() + "&socketTimeout=120");
+        try (PostgreSqlServer server = PostgreSqlServer.start();
+                Connection judge = server.connect("");
+                Connection migrator = DriverManager.getConnection(urls.get(Math.floorMod(seed, 2)));
+                Connection other = DriverManager.getConnection(urls.get(Math.floorMod(seed + 1, 2)))) {
+            new Run(seed, judge, migrator, other).migrate((statements, end) -> {
+                tenant.protect();
+                Map<String, Map<Item, Long>> before = tenant.contents();
+                statements.run();
+                tenant.beginBackup();
+                end.run();
+                assertThat(tenant.restoreBackups().get(0))
+                        .as("the backup of seed %d", seed)
+                        .isIn(before, tenant.contents());
+            });
+        }
+    }
+
+    /** Runs the two parts of a transaction, and what happens around them. */
+    private interface Round {
+        void run(Runnable statements, Runnable end) throws Exception;
+    }
+
     private static void compare(int seeds, LongFunction<String> database) throws Exception {
         SoftAssertions all = new SoftAssertions();
         try (PostgreSqlServer server = PostgreSqlServer.start()) {
@@ -73,7 +133,10 @@ class SeededMigrationsTest {
                 try (Connection judge = server.connect("");
                         Connection migrator = DriverManager.getConnection(url);
                         Connection other = DriverManager.getConnection(url)) {
-                    new Run(seed, judge, migrator, other).migrate();
+                    new Run(seed, judge, migrator, other).migrate((statements, end) -> {
+                        statements.run();
+                        end.run();
+                    });
                 } catch (AssertionError difference) {
                     all.collectAssertionError(difference);
                 }
@@ -98,17 +161,20 @@ class SeededMigrationsTest {
             this.history = new StringBuilder("seed " + seed + ": ");
         }
 
-        void migrate() {
+        void migrate(Round around) throws Exception {
             result(judge, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
             MigrationScript.SCHEMA.forEach(sql -> agree(migrator, sql));
             MigrationScript script = new MigrationScript(random);
             for (int round = 0; round < 5; round++) {
-                noted("BEGIN");
-                noted("SAVEPOINT earlier");
-                for (int steps = 5 + random.nextInt(25); steps > 0; steps--) {
-                    step(script);
-                }
-                noted(random.nextInt(4) == 0 ? "ROLLBACK" : "COMMIT");
+                around.run(
+                        () -> {
+                            noted("BEGIN");
+                            noted("SAVEPOINT earlier");
+                            for (int steps = 5 + random.nextInt(25); steps > 0; steps--) {
+                                step(script);
+                            }
+                        },
+                        () -> noted(random.nextInt(4) == 0 ? "ROLLBACK" : "COMMIT"));
                 MigrationScript.survey().forEach(sql -> agree(other, sql));
             }
         }

@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The outcomes of statements as text. */
-final class Answers {
+public final class Answers {
     private Answers() {}
 
     /** Returns the cells of the last statement with blanks between them, or its count after a {@code #}. */
-    static String run(Connection connection, String... statements) throws SQLException {
+    public static String run(Connection connection, String... statements) throws SQLException {
         List<String> cells = new ArrayList<>();
         try (Statement statement = connection.createStatement()) {
             statement.setEscapeProcessing(false);
@@ -34,7 +34,7 @@ final class Answers {
     }
 
     /** As {@link #run}, with the SQLSTATE and the message of a failure after a {@code !}. */
-    static String attempt(Connection connection, String statement) {
+    public static String attempt(Connection connection, String statement) {
         try {
             return run(connection, statement);
         } catch (SQLException failure) {

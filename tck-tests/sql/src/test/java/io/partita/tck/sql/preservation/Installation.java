@@ -34,7 +34,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** The server, the driver and the command of one build, with an administrator. */
-final class Installation implements AutoCloseable {
+public final class Installation implements AutoCloseable {
     private static final Pattern KEY = Pattern.compile("KEY_ID=(\\S+)\\s+export AWS_SECRET_ACCESS_KEY=(\\S+)");
 
     final Path directory;
@@ -89,7 +89,7 @@ final class Installation implements AutoCloseable {
     }
 
     /** Returns a statement of a policy. Blanks separate the actions, and the patterns of the tables. */
-    static String statement(String effect, String actions, String tables) {
+    public static String statement(String effect, String actions, String tables) {
         return JsonText.of(Map.of(
                 "Effect",
                 effect,
@@ -104,9 +104,14 @@ final class Installation implements AutoCloseable {
     }
 
     private void addUser(String name, String policy, String credentials) throws ReflectiveOperationException {
-        Matcher key = KEY.matcher(succeed("user", "create", name, "--policy", policy, credentials));
+        keys.put(name, keyIn(succeed("user", "create", name, "--policy", policy, credentials)));
+    }
+
+    /** Returns the key that the creation of a user has printed. */
+    public static AwsBasicCredentials keyIn(String output) {
+        Matcher key = KEY.matcher(output);
         assertThat(key.find()).isTrue();
-        keys.put(name, AwsBasicCredentials.create(key.group(1), key.group(2)));
+        return AwsBasicCredentials.create(key.group(1), key.group(2));
     }
 
     DynamoDbClient sdk() {
