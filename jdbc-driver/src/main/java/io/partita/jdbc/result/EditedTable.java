@@ -5,13 +5,10 @@ import io.partita.engine.api.system.StoredNames;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Quoting;
-import io.partita.parser.script.Qualifiers;
-import io.partita.parser.script.ScriptReader;
-import io.partita.parser.syntax.Identifier;
-import io.partita.parser.syntax.Position;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.model.catalog.Named;
+import io.partita.planner.model.catalog.RelationLookup;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.View;
@@ -30,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -122,28 +118,16 @@ public final class EditedTable {
         return sources.stream()
                 .filter(source -> source != null && source.view() != null)
                 .findFirst()
-                .map(source -> (followsPublic(source.view(), query) ? catalog.stored() : catalog)
-                        .views()
-                        .get(source.view()))
+                .map(source -> RelationLookup.viewIn(query, source.view(), catalog))
                 .map(view -> new EditedTable(
                         origin,
                         view,
-                        !catalog.temporaryView(new Identifier(view.name(), true, Position.NONE))
-                                .equals(Optional.of(view)),
+                        !RelationLookup.isTemporary(view, catalog),
                         sources.stream()
                                 .map(source ->
                                         source != null && view.name().equals(source.view()) ? source.name() : null)
                                 .toList(),
                         ViewDefinitionBinder.primaryKey(view, catalog)));
-    }
-
-    /** A plan has only the name of a view, which a stored and a temporary one can share. */
-    private static boolean followsPublic(String view, String query) {
-        Set<Integer> offsets =
-                Qualifiers.read(Qualifiers.inAnyDatabase(query), Set.of()).permanent();
-        return ScriptReader.tokens(query)
-                .anyMatch(token -> offsets.contains(token.offset())
-                        && (token.text().equalsIgnoreCase(view) || token.text().equals(quoted(view))));
     }
 
     private boolean hasKey() {

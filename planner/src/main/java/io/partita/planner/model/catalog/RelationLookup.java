@@ -1,9 +1,14 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.parser.script.Qualifiers;
+import io.partita.parser.script.ScriptReader;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
+import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Looks for a name that need not exist. */
@@ -29,5 +34,21 @@ public final class RelationLookup {
             }
             return null;
         }
+    }
+
+    /** The view that a query means by a name of its plan, which a stored and a temporary view can share; or null. */
+    public static @Nullable View viewIn(String query, String name, SqlCatalog catalog) {
+        Set<Integer> offsets =
+                Qualifiers.read(Qualifiers.inAnyDatabase(query), Set.of()).permanent();
+        boolean followsPublic = ScriptReader.tokens(query)
+                .filter(token -> offsets.contains(token.offset()))
+                .map(ScriptReader.Piece::text)
+                .anyMatch(text -> text.equalsIgnoreCase(name) || text.equals(TypeName.quoted(name)));
+        return (followsPublic ? catalog.stored() : catalog).views().get(name);
+    }
+
+    public static boolean isTemporary(View view, SqlCatalog catalog) {
+        return catalog.temporaryView(new Identifier(view.name(), true, Position.NONE))
+                .equals(Optional.of(view));
     }
 }
