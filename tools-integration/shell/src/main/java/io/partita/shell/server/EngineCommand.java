@@ -140,7 +140,6 @@ abstract class EngineCommand extends ServingCommand {
         PostgresqlListener listener = postgresql.open(server, options);
         return listener == null
                 ? List.of()
-                : List.of(PostgresqlOptions.greeting(
-                        closeAtStop(listener), options.authentication() != Authentication.NONE));
+                : List.of(postgresql.greeting(closeAtStop(listener), options.authentication() != Authentication.NONE));
     }
 }

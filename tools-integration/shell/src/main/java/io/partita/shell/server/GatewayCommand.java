@@ -203,7 +203,7 @@ public final class GatewayCommand implements Callable<Integer> {
                 output.println(
                         "All sessions together may read " + allowance + " units an hour (--read-units-per-hour).");
             }
-            output.println(PostgresqlOptions.greeting(listener, !withoutAuthentication));
+            output.println(PostgresqlOptions.greeting(listener, !withoutAuthentication, properties));
             output.flush();
             stopping.await();
         }

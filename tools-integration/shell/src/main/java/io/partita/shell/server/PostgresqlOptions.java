@@ -1,8 +1,10 @@
 package io.partita.shell.server;
 
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.http.Certificates;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.pgwire.ListenerLimits;
 import io.partita.pgwire.PostgresqlListener;
@@ -89,11 +91,18 @@ final class PostgresqlOptions {
                                 ListenerLimits.DEFAULT));
     }
 
+    String greeting(PostgresqlListener listener, boolean asksForKeys) {
+        return greeting(listener, asksForKeys, properties);
+    }
+
     /** The line that tells how to connect. */
-    static String greeting(PostgresqlListener listener, boolean asksForKeys) {
+    static String greeting(PostgresqlListener listener, boolean asksForKeys, Map<String, String> properties) {
+        String database = properties.getOrDefault(ConnectionProperty.DATABASE.propertyName(), Databases.DEFAULT);
         InetAddress host = listener.address().getAddress();
         return "PostgreSQL: psql -h " + (host.isAnyLocalAddress() ? "localhost" : host.getHostAddress()) + " -p "
                 + listener.address().getPort()
-                + (asksForKeys ? " -U ACCESS_KEY_ID partita (the password is the secret of the key)" : " partita");
+                + (asksForKeys
+                        ? " -U ACCESS_KEY_ID " + database + " (the password is the secret of the key)"
+                        : " " + database);
     }
 }
