@@ -60,7 +60,7 @@ class BinaryCopyTest {
     @AfterEach
     void clear() throws SQLException {
         for (Connection each : List.of(theirs, ours)) {
-            run(each, "DROP TABLE copied", "DROP DOMAIN own", "DROP DOMAIN owns");
+            run(each, "DROP TABLE staged", "DROP TABLE copied", "DROP DOMAIN own", "DROP DOMAIN owns");
         }
         ours.close();
     }
@@ -131,6 +131,9 @@ class BinaryCopyTest {
         assertThat(load(ours, export(theirs, "copied"))).isEqualTo(inPartita);
         assertThat(load(ours, export(ours, "copied"))).isEqualTo(inPartita);
         assertThat(load(theirs, export(ours, "copied"))).isEqualTo(inPostgresql);
+        assertThat(run(ours, "CREATE TEMP TABLE staged AS SELECT * FROM copied"))
+                .startsWith("#");
+        assertThat(load(theirs, export(ours, "staged"))).isEqualTo(inPostgresql);
         assertThat(load(theirs, export(ours, "(SELECT c.* FROM copied c JOIN copied USING (id) ORDER BY 1)")))
                 .isEqualTo(inPostgresql);
     }
@@ -184,6 +187,7 @@ class BinaryCopyTest {
         TEXT          | '10.1.2.3'::inet
         TEXT          | '00:00+00'::timetz
         TEXT          | '01'::varbit
+        TEXT          | '08:00:2b:01:02:03'::macaddr
         REGCLASS      | 'pg_class'::regclass
         CIDR          | '10.1.2.3/8'::inet
         INET          | 1

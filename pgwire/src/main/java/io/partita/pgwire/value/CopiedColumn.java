@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,14 @@ public final class CopiedColumn {
 
     /** A zero of NUMERIC has no digits, and may differ only in these bits: its weight, sign and scale. */
     private static final long FREE_IN_ZERO = 0x0000_ffff_4000_ffffL;
+
+    /** The formats for which TEXT may stand in; that of OID is also that of REGCLASS. Unlike text, nearly all of their values have a byte 0 or 1. */
+    private static final List<PostgresqlType> LIKE_TEXT = List.of(
+            PostgresqlType.INET,
+            PostgresqlType.TIMETZ,
+            PostgresqlType.VARBIT,
+            PostgresqlType.MACADDR,
+            PostgresqlType.OID);
 
     private final ResultField field;
     private final WireType declared;
@@ -123,10 +132,11 @@ public final class CopiedColumn {
                 && bytes.length == Long.BYTES
                 && !mayBeZero(bytes)) {
             throw unrecorded(PostgresqlType.MONEY);
-        } else if (declared.equals(WireType.TEXT) && beginsUnlikeText(bytes)) {
-            for (PostgresqlType type :
-                    List.of(PostgresqlType.INET, PostgresqlType.TIMETZ, PostgresqlType.VARBIT, PostgresqlType.OID)) {
-                if (fits(bytes, type) && (type == PostgresqlType.INET || bytes[0] == 0)) {
+        } else if (declared.equals(WireType.TEXT)
+                && (beginsUnlikeText(bytes) || bytes.length == PostgresqlType.MACADDR.length())
+                && IntStream.range(0, bytes.length).anyMatch(at -> Byte.toUnsignedInt(bytes[at]) <= 1)) {
+            for (PostgresqlType type : LIKE_TEXT) {
+                if (fits(bytes, type)) {
                     throw unrecorded(type);
                 }
             }

@@ -163,7 +163,19 @@ final class CopyDeclaration {
         if (copied.isEmpty() && element != null && column.type() == SqlType.LIST) {
             return ResolvedType.declared(element.sqlName(), position).array();
         }
-        return ResolvedType.declared(copied.map(Column::declaredType).orElseGet(() -> computed(column)), position);
+        TypeName type =
+                ResolvedType.declared(copied.map(Column::declaredType).orElseGet(() -> computed(column)), position);
+        return copied.map(own -> binding.catalog()
+                        .table(column.table())
+                        .rules()
+                        .declarations()
+                        .notes()
+                        .aliases()
+                        .get(own.name()))
+                .map(alias -> type.element()
+                        .map(single -> single.standingFor(alias).array())
+                        .orElseGet(() -> type.standingFor(alias)))
+                .orElse(type);
     }
 
     private String computed(ColumnDescription column) {
