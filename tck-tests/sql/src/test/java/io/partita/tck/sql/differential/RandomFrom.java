@@ -79,12 +79,23 @@ final class RandomFrom {
     private From alone(int subqueries) {
         if (choices.percent(25)) {
             RandomTable table = choices.oneOf(queries.tables());
-            Source source =
-                    new Source(table.as(queries.names().of(table)), table.atoms(""), table.keyAtoms(""), table.hint());
+            String alias = queries.names().of(table);
+            Source source = new Source(
+                    table.as(alias), bare(table.atoms(""), alias), bare(table.keyAtoms(""), alias), table.hint());
             return from(source.text(), source.atoms(), List.of(source));
         }
         Source source = source(subqueries);
         return from(source.text(), source.atoms(), List.of(source));
+    }
+
+    /** In a grouped query, H2 may take a bare name for the alias of a result. */
+    private List<Atom> bare(List<Atom> columns, String table) {
+        return queries.reference().isWhole()
+                ? columns
+                : columns.stream()
+                        .map(column -> new Atom(
+                                RandomStatement.either(column.text(), table + "." + column.text()), column.kind()))
+                        .toList();
     }
 
     private Source source(int subqueries) {
