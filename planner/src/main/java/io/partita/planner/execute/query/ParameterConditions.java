@@ -2,6 +2,7 @@ package io.partita.planner.execute.query;
 
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode;
@@ -16,7 +17,8 @@ public final class ParameterConditions {
 
     private static boolean isPossible(Scalar condition, Arguments arguments) {
         try {
-            return condition.isTrue(Row.EMPTY, arguments);
+            // The scan policy asks before there is any outer row.
+            return (LookedUp.isIn(condition) && !arguments.hasOuterValues()) || condition.isTrue(Row.EMPTY, arguments);
         } catch (QueryException refused) {
             // The input will refuse it too, if it comes to that.
             return true;
