@@ -128,7 +128,7 @@ public enum LookedUp implements ScalarFunction {
 
     @Override
     public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
-        return Attempt.outcome(
+        return EarlyEvaluation.outcome(
                 Scalar.Outer.of((Scalar.Argument) operands.get(0)).evaluate(row, arguments));
     }
 }

@@ -1,6 +1,6 @@
 package io.partita.planner.optimize.algebra.conversion;
 
-import io.partita.planner.model.expression.Attempt;
+import io.partita.planner.model.expression.EarlyEvaluation;
 import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
@@ -48,7 +48,7 @@ record HeldLeaf(
             Predicate<Scalar> isEarly =
                     each -> each.canFail() && !each.isVolatile() && !Pushable.test(each) && !narrowing.contains(each);
             same.stream().filter(isEarly).forEach(above::add);
-            same.replaceAll(each -> isEarly.test(each) ? Attempt.CONDITION.of(each) : each);
+            same.replaceAll(each -> isEarly.test(each) ? EarlyEvaluation.CONDITION.of(each) : each);
         }
         above.addAll(leaf.subqueries());
         List<Scalar> read = new ArrayList<>(leaf.fields());

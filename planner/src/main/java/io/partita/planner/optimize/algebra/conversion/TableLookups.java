@@ -1,6 +1,6 @@
 package io.partita.planner.optimize.algebra.conversion;
 
-import io.partita.planner.model.expression.Attempt;
+import io.partita.planner.model.expression.EarlyEvaluation;
 import io.partita.planner.model.expression.Exclusion;
 import io.partita.planner.model.expression.LookedUp;
 import io.partita.planner.model.expression.Scalar;
@@ -153,7 +153,7 @@ record TableLookups(LeafAccess leaves, LookedUpSubtrees subtrees) {
         Stream<Scalar> values = comparison.operands().stream()
                 .skip(1)
                 .map(value -> Exclusion.guarded(value, ofOuter))
-                .map(value -> comparison.function() == ScalarFunctions.EQUAL ? value : Attempt.BOUND.of(value));
+                .map(value -> comparison.function() == ScalarFunctions.EQUAL ? value : EarlyEvaluation.BOUND.of(value));
         return new Scalar.Call(
                 comparison.function(),
                 Stream.concat(Stream.of(comparison.operands().get(0)), values).toList());

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates an expression earlier than the statement does, to read or hold fewer rows. A later step evaluates it again, and reports its failure. */
-public enum Attempt implements ScalarFunction {
+public enum EarlyEvaluation implements ScalarFunction {
     /** A condition that keeps the rows for which it fails. */
     CONDITION,
     /** A value that a join looks up. It carries its failure to the reader, which gets it from {@link LookedUp#VALUE}. */
@@ -31,7 +31,7 @@ public enum Attempt implements ScalarFunction {
 
     @Override
     public String symbol() {
-        return "attempt";
+        return "early";
     }
 
     @Override
