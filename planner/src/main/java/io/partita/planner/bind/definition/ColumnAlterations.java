@@ -277,9 +277,10 @@ final class ColumnAlterations {
         slot.definition = changed;
         binder.checkLabels(slot, type.position());
         ColumnScope former = new ColumnScope(draft.name, draft.before.columns());
-        using.ifPresent(former::refuseQualified);
+
         ExpressionBinder values = new ExpressionBinder(draft.binding.fixed(), former);
-        slot.computed = using.map(values::bind)
+        slot.computed = using.map(former::unqualified)
+                .map(values::bind)
                 .orElse(
                         slot.computed != null || slot.origin == null
                                 ? slot.computed

@@ -296,9 +296,9 @@ final class TableDraft {
      *
      * @param isStored whether keys are made of it, so that it must always give the same value
      */
-    String text(Expression expression, boolean isCondition, boolean isStored) {
+    String text(Expression written, boolean isCondition, boolean isStored) {
         ColumnScope scope = scope();
-        scope.refuseQualified(expression);
+        Expression expression = scope.unqualified(written);
         ExpressionBinder binder = new ExpressionBinder(binding.fixed(), scope);
         Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
         if (varies(bound, isStored)) {

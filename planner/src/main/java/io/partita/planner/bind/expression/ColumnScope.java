@@ -2,6 +2,7 @@ package io.partita.planner.bind.expression;
 
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.parser.StatementFormatter;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
@@ -20,9 +21,11 @@ import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The names in a CHECK, in an index or after USING: the declared columns of one table, and nothing else. */
@@ -62,21 +65,31 @@ public record ColumnScope(String tableName, List<Column> columns, Predicate<Stri
                         name.position()));
     }
 
-    /** A rule takes no name of a table. If a column without members has that name too, {@code price.price} would be NULL in every row. */
-    public void refuseQualified(Expression expression) {
-        if (expression instanceof Expression.PathExpression path
-                && StatementNames.isDotted(path)
-                && path.root().text().equalsIgnoreCase(StoredNames.shown(tableName))
-                && find(path.root())
-                        .filter(column -> !NameClash.mayHaveMembers(column.type()))
-                        .isPresent()) {
-            throw new QueryException(
-                    QueryErrorCode.UNKNOWN_COLUMN,
-                    "the column " + path.root().text()
-                            + " has no members; write columns without the name of their table here",
-                    path.position());
+    /** Returns an expression without the name of the table before its columns. A column of that name that can have members keeps its paths. */
+    public Expression unqualified(Expression expression) {
+        if (qualified(expression).findAny().isEmpty()) {
+            return expression;
         }
-        Operands.of(expression).forEach(this::refuseQualified);
+        StringBuilder text = new StringBuilder(StatementFormatter.format(expression));
+        qualified(RuleText.parse(text.toString()))
+                .map(Identifier::position)
+                .sorted(Comparator.comparingInt(table -> -table.offset()))
+                .forEach(table -> {
+                    int begin = table.offset() - RuleText.SELECT.length();
+                    text.delete(begin, begin + table.length() + ".".length());
+                });
+        return RuleText.parse(text.toString());
+    }
+
+    private Stream<Identifier> qualified(Expression expression) {
+        return expression instanceof Expression.PathExpression path
+                        && StatementNames.isDotted(path)
+                        && path.root().text().equalsIgnoreCase(StoredNames.shown(tableName))
+                        && find(path.root())
+                                .filter(column -> NameClash.mayHaveMembers(column.type()))
+                                .isEmpty()
+                ? Stream.of(path.root())
+                : Operands.of(expression).stream().flatMap(this::qualified);
     }
 
     public Optional<Column> column(@Nullable String name) {
