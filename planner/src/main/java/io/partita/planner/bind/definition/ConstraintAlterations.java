@@ -421,10 +421,12 @@ final class ConstraintAlterations {
             } else {
                 draft.binding
                         .warnings()
-                        .add(new Execution.Warning(
-                                Execution.Warning.WITHOUT_EFFECT,
-                                "the constraint " + name + " is NOT VALID, so it does not check the new values of "
-                                        + column + "; ALTER TABLE … VALIDATE CONSTRAINT checks them"));
+                        .add(
+                                new Execution.Warning(
+                                        Execution.Warning.WITHOUT_EFFECT,
+                                        "the constraint " + name + " is NOT VALID, so it checks the new values of "
+                                                + column
+                                                + " only if all rows keep it now; ALTER TABLE … VALIDATE CONSTRAINT finds that out"));
             }
         }
     }

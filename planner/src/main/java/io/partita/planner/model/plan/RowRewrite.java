@@ -60,6 +60,19 @@ public record RowRewrite(
                 .collect(Collectors.toSet());
     }
 
+    /** The same with further constraints that the rows must keep. */
+    public RowRewrite checking(Set<String> more) {
+        return new RowRewrite(
+                renamed,
+                computed,
+                filled,
+                numbered,
+                removed,
+                required,
+                Stream.concat(checked.stream(), more.stream()).collect(Collectors.toSet()),
+                referenced);
+    }
+
     /** Whether rows get new values in a column. */
     public boolean fills(String column) {
         return filled.containsKey(column) || computed.containsKey(column) || column.equals(numbered);

@@ -190,7 +190,7 @@ public final class TableChanges {
      */
     public void change(Plan.ChangingTable plan, TableDefinition planned, Runnable whenHeld) {
         SqlTable before = plan.before();
-        RowRewrite rows = plan.rows();
+        RowRewrite rows = plan.rows().checking(new UnvalidatedRules(context).keptSoFar(plan));
         TableDefinition marked = rows.altered().isEmpty()
                 ? planned
                 : SchemaKinship.severed(planned, context.clock().instant());
