@@ -248,6 +248,9 @@
                     <exclude>assets/**</exclude>
                     <!-- Calcite uses only fractions and factorials, which need none of these. -->
                     <exclude>org/apache/commons/math3/analysis/**</exclude>
+                    <exclude>org/apache/commons/math3/complex/**</exclude>
+                    <exclude>org/apache/commons/math3/dfp/**</exclude>
+                    <exclude>org/apache/commons/math3/filter/**</exclude>
                     <exclude>org/apache/commons/math3/fitting/**</exclude>
                     <exclude>org/apache/commons/math3/genetics/**</exclude>
                     <exclude>org/apache/commons/math3/geometry/**</exclude>
@@ -256,6 +259,7 @@
                     <exclude>org/apache/commons/math3/ode/**</exclude>
                     <exclude>org/apache/commons/math3/optim*/**</exclude>
                     <exclude>org/apache/commons/math3/stat/**</exclude>
+                    <exclude>org/apache/commons/math3/transform/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
