@@ -28,6 +28,7 @@ import io.partita.planner.model.limit.PlanningWork;
 import io.partita.planner.model.names.NameClash;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
@@ -440,9 +441,24 @@ final class RelationScope implements Scope {
         }
         OptionalInt column = source.known(first.name());
         if (source instanceof FromSource.OfValues values && (column.isEmpty() || !values.followsEdition())) {
+            checkMember(values.describe(0), path);
             return column(source, 0, path, 0);
         }
         return column.isEmpty() ? rare(source, first.name(), path, 1) : column(source, column.getAsInt(), path, 1);
+    }
+
+    /** A member of a number or a text is missing in every row, so the list of columns has probably been left out of the alias. */
+    private void checkMember(ColumnDescription value, PathExpression path) {
+        if (StatementNames.isDotted(path) && !NameClash.mayHaveMembers(value.certainType())) {
+            String variable = path.root().text();
+            String column = NameClash.qualifiedColumn(path).text();
+            String message = variable + " has no column or member " + column + "; write " + variable
+                    + " alone, or name its column: AS " + variable + " (" + column + ")";
+            if (binding.has(Meaning.DECLARED_NAMES)) {
+                throw new QueryException(QueryErrorCode.UNKNOWN_COLUMN, message, path.position());
+            }
+            binding.warnings().add(new Execution.Warning(Execution.Warning.UNKNOWN_NAME, message));
+        }
     }
 
     /** An attribute that the star of a derived table has no column for, or null if it can have none of this name. */
@@ -498,6 +514,9 @@ final class RelationScope implements Scope {
     private @Nullable Scalar unqualified(PathExpression path) {
         if (StatementNames.isDotted(path) && own(path.root()).isEmpty()) {
             sources.forEach(source -> checkDot(source, path));
+        } else if (StatementNames.isDotted(path)) {
+            sources.forEach(source ->
+                    source.known(path.root()).ifPresent(column -> checkMember(source.describe(column), path)));
         }
         Scalar shared = shared(path.root());
         if (shared != null) {

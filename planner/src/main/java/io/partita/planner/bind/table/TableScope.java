@@ -109,6 +109,9 @@ public final class TableScope implements Scope {
         List<PathStep> steps = expression.steps();
         if (beginsWithTable(expression)) {
             if (!steps.isEmpty() && steps.get(0) instanceof NameStep first) {
+                if (use == Use.READ) {
+                    names.checkSecondDot(table, first.name(), expression);
+                }
                 Path path = new Path(attribute(first.name(), use), PathSteps.steps(steps.subList(1, steps.size())));
                 return new Scalar.Attribute(names.use(table, path, expression.position(), use));
             }

@@ -1,10 +1,15 @@
 package io.partita.planner.bind.write;
 
+import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Operands;
 import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Query;
+import io.partita.parser.syntax.Relation;
 import io.partita.parser.syntax.Statement;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.names.StatementNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +27,7 @@ public final class ReturnedQuery {
                     statement,
                     insert.returning(),
                     insert.alias().orElse(insert.table()),
+                    Optional.empty(),
                     all -> new Statement.Insert(
                             insert.kind(),
                             insert.hints(),
@@ -37,6 +43,7 @@ public final class ReturnedQuery {
                     statement,
                     update.returning(),
                     update.alias().orElse(update.table()),
+                    update.from(),
                     all -> new Statement.Update(
                             update.hints(),
                             update.table(),
@@ -51,6 +58,7 @@ public final class ReturnedQuery {
                     statement,
                     delete.returning(),
                     delete.alias().orElse(delete.table()),
+                    delete.using(),
                     all -> new Statement.Delete(
                             delete.hints(),
                             delete.table(),
@@ -67,12 +75,14 @@ public final class ReturnedQuery {
             Statement statement,
             Optional<Statement.Returning> clause,
             Identifier table,
+            Optional<Relation> others,
             Function<Optional<Statement.Returning>, Statement> write) {
         List<Query.SelectItem> items = clause.map(Statement.Returning::items).orElse(List.of());
         if (items.stream()
                 .noneMatch(item -> item instanceof Query.Output output && Operands.hasSubquery(output.expression()))) {
             return statement;
         }
+        others.stream().flatMap(WriteScope::names).forEach(other -> requireUnread(other, items));
         Position at = statement.position();
         Identifier name = new Identifier("written rows", true, at);
         Statement whole = write.apply(clause.map(own -> new Statement.Returning(
@@ -85,5 +95,23 @@ public final class ReturnedQuery {
                 new WrittenTable(name, Optional.of(table), List.of(), Optional.empty(), with)
                         .query(items, Optional.empty()),
                 at);
+    }
+
+    /** The query lacks the tables of FROM and USING, and a column of the written row must not answer in their place. */
+    private static void requireUnread(Identifier other, List<Query.SelectItem> items) {
+        for (Query.SelectItem item : items) {
+            if (item instanceof Query.Output output
+                    && Operands.anyMatch(
+                            output.expression(),
+                            part -> part instanceof Expression.PathExpression path
+                                    && StatementNames.isDotted(path)
+                                    && path.root().text().equalsIgnoreCase(other.text()))) {
+                throw new QueryException(
+                        QueryErrorCode.UNKNOWN_TABLE,
+                        "a RETURNING with a subquery cannot read the table \"" + other.text()
+                                + "\"; put the write into WITH, and the subquery into the SELECT after it",
+                        output.position());
+            }
+        }
     }
 }

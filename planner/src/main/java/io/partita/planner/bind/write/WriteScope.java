@@ -177,7 +177,7 @@ final class WriteScope extends ForwardingScope {
         return written.others().stream().flatMap(WriteScope::names);
     }
 
-    private static Stream<Identifier> names(Relation relation) {
+    static Stream<Identifier> names(Relation relation) {
         if (relation instanceof Relation.Join join) {
             return Stream.concat(names(join.left()), names(join.right()));
         }

@@ -221,6 +221,20 @@ public final class StatementNames {
         }
     }
 
+    /** The same for {@code table.column.member}, if a SQL table declares that column. */
+    public void checkSecondDot(SqlTable table, Identifier column, PathExpression path) {
+        if (table.isSqlTable()
+                && path.steps().size() > 1
+                && declared(table, column)
+                        .filter(known -> !NameClash.mayHaveMembers(known.type()))
+                        .isPresent()) {
+            checkDot(
+                    table,
+                    new PathExpression(
+                            column, path.steps().subList(1, path.steps().size()), path.position()));
+        }
+    }
+
     /** The same for the column of a view or a query that the path begins with. */
     public void checkDot(ColumnDescription column, PathExpression path, Function<String, SqlTable> tables) {
         if (isDotted(path) && meansUnseenRow.test(path, column.type())) {
