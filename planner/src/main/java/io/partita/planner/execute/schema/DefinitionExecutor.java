@@ -65,6 +65,12 @@ public final class DefinitionExecutor {
     public void execute(Plan.Defining plan) {
         try {
             List<Plan.Defining> steps = plan.steps().toList();
+            lifecycle.checkDrop(
+                    steps.stream()
+                            .filter(Plan.DroppingTable.class::isInstance)
+                            .map(Plan.DroppingTable.class::cast)
+                            .toList(),
+                    texts::tablesOf);
             if (steps.stream().anyMatch(Plan.ChangingType.class::isInstance)) {
                 new TypeChange(catalog.types(), changes, this::dispatch).run(steps);
             } else {
@@ -79,7 +85,14 @@ public final class DefinitionExecutor {
 
     private void dispatch(Plan.Defining plan) {
         if (plan instanceof Plan.InOrder several) {
-            several.plans().forEach(this::dispatch);
+            for (Plan.Defining step : several.plans()) {
+                if (step instanceof Plan.DroppingSequence dropping
+                        && several.plans().get(0) instanceof Plan.ChangingTable) {
+                    lifecycle.dropDisowned(dropping.sequence());
+                } else {
+                    dispatch(step);
+                }
+            }
         } else if (plan instanceof Plan.CreatingTable creating) {
             lifecycle.create(creating, creating.filling() == null ? null : () -> queries.apply(creating.filling()));
         } else if (plan instanceof Plan.DroppingTable dropping) {
@@ -114,24 +127,26 @@ public final class DefinitionExecutor {
     }
 
     private void truncate(Plan.TruncatingTable plan) {
-        changes.truncate(plan.tables());
-        for (String table : plan.tables()) {
-            catalog.discardSamples(table);
-            if (plan.restartsIdentity()) {
-                restartSequences(catalog.table(table));
-            }
-        }
-    }
-
-    /** Those of the identity column, and those that the table owns and that still exist. */
-    private void restartSequences(SqlTable table) {
         Sequences sequences = catalog.sequences();
-        Stream.concat(
-                        Stream.ofNullable(IdentityColumn.of(table.definition()))
-                                .map(column -> column.sequenceIn(sequences)),
-                        table.rules().sequences().stream().filter(name -> sequences.find(name) != null))
+        Supplier<Stream<String>> restarted = () -> plan.restartsIdentity()
+                ? plan.tables().stream().map(catalog::table).flatMap(this::sequencesOf)
+                : Stream.empty();
+        // A user who may not restart them learns that while the tables still have their rows.
+        restarted.get().forEach(name -> sequences.take(name, 0, cost -> {}));
+        changes.truncate(plan.tables());
+        plan.tables().forEach(catalog::discardSamples);
+        restarted
+                .get()
                 .forEach(name -> sequences.change(
                         name, sequence -> sequence.at(sequence.limits().first(), false)));
+    }
+
+    /** That of the identity column, and those that the table owns and that still exist. */
+    private Stream<String> sequencesOf(SqlTable table) {
+        Sequences sequences = catalog.sequences();
+        return Stream.concat(
+                Stream.ofNullable(IdentityColumn.of(table.definition())).map(column -> column.sequenceIn(sequences)),
+                table.rules().sequences().stream().filter(name -> sequences.find(name) != null));
     }
 
     private void change(Plan.ChangingTable plan) {

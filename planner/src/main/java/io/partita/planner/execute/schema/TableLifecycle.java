@@ -141,18 +141,7 @@ final class TableLifecycle {
         List<String> owned = catalog.hasTable(plan.table())
                 ? catalog.table(plan.table()).rules().sequences()
                 : List.of();
-        List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
-                ? List.of()
-                : catalog.views().values().stream()
-                        .filter(view -> tablesOf.apply(view).contains(plan.table()))
-                        .map(View::name)
-                        .toList();
-        if (plan.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
-            throw new QueryException(
-                    QueryErrorCode.INVALID_STATEMENT,
-                    "the view \"" + views.get(0) + "\" reads the table \"" + plan.table()
-                            + "\"; CASCADE drops its views too");
-        }
+        List<String> views = dependentViews(plan, tablesOf);
         try {
             changes.drop(plan.table(), plan.followers());
             views.forEach(this::dropIfAllowed);
@@ -168,9 +157,50 @@ final class TableLifecycle {
             catalog.invalidate(plan.table());
         }
         catalog.discardSamples(plan.table());
-        owned.forEach(catalog.sequences()::drop);
+        owned.forEach(this::dropDisowned);
         if (sequence != null && !isOfSource && !isShared(sequence)) {
+            dropDisowned(sequence);
+        }
+    }
+
+    /** Fails before the first of several tables is dropped, if another one would be refused. */
+    void checkDrop(List<Plan.DroppingTable> plans, Function<View, List<String>> tablesOf) {
+        if (plans.size() > 1) {
+            plans.forEach(plan -> dependentViews(plan, tablesOf));
+            changes.checkDrop(plans.stream().map(Plan.DroppingTable::table).toList());
+        }
+    }
+
+    /** Returns the views that go with a table, or fails if they keep it. */
+    private List<String> dependentViews(Plan.DroppingTable plan, Function<View, List<String>> tablesOf) {
+        List<String> views = plan.dependents() == Dependents.IGNORE || !catalog.hasTable(plan.table())
+                ? List.of()
+                : catalog.views().values().stream()
+                        .filter(view -> tablesOf.apply(view).contains(plan.table()))
+                        .map(View::name)
+                        .toList();
+        if (plan.dependents() == Dependents.RESTRICT && !views.isEmpty()) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_STATEMENT,
+                    "the view \"" + views.get(0) + "\" reads the table \"" + plan.table()
+                            + "\"; CASCADE drops its views too");
+        }
+        return views;
+    }
+
+    /** A right on a sequence that follows from its table ends when the table gives it up. The statement has taken effect by then, so it must not fail. */
+    void dropDisowned(String sequence) {
+        try {
             catalog.sequences().drop(sequence);
+        } catch (QueryException failure) {
+            if (!failure.isDenial()) {
+                throw failure;
+            }
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.NOT_ATOMIC,
+                    "the sequence \"" + sequence
+                            + "\" stays without its column, until a user with more rights drops it: "
+                            + failure.getMessage()));
         }
     }
 

@@ -18,6 +18,7 @@ import io.partita.engine.server.wire.Structure;
 import io.partita.engine.server.wire.TableNames;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,9 +72,21 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
                         user == null ? "" : user.principal().userName(),
                         Stream.concat(
                                         WRITES.stream().filter(isDenied).map(Action::operation),
-                                        Stream.concat(deniedScans(table, permission), deniedOwning(table, permission)))
+                                        Stream.of(
+                                                        deniedScans(table, permission),
+                                                        deniedOwning(table, permission),
+                                                        deniedBatches(table, permission))
+                                                .flatMap(Function.identity()))
                                 .collect(Collectors.toSet()))
                 .encode());
+    }
+
+    /** TRUNCATE deletes the rows of a table with a stream in batches. */
+    private Stream<String> deniedBatches(@Nullable String table, Permission permission) {
+        return Stream.of(Action.BATCH_WRITE_ITEM)
+                .filter(action ->
+                        table != null && permission.grant(Access.of(action, resources.table(table))) == Grant.NO_ITEMS)
+                .map(Action::operation);
     }
 
     private Stream<String> deniedOwning(@Nullable String table, Permission permission) {

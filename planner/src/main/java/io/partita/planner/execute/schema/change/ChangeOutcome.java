@@ -1,8 +1,8 @@
 package io.partita.planner.execute.schema.change;
 
-import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.Objects;
@@ -20,7 +20,8 @@ record ChangeOutcome(Settling settling) {
         try (lease) {
             work.run();
         } catch (QueryException | StoreException failure) {
-            if (settling.context().execution().isInDraft() && !OutdatedPlans.isRefusal(QueryException.ofEither(failure))) {
+            if (settling.context().execution().isInDraft()
+                    && !OutdatedPlans.isRefusal(QueryException.ofEither(failure))) {
                 // The draft takes the whole statement back.
                 throw failure;
             }

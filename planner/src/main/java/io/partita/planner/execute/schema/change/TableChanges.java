@@ -329,6 +329,11 @@ public final class TableChanges {
         context.insert(lease, table.name(), table, chunk, options);
     }
 
+    /** Fails if one of the tables of a statement could not be dropped now. */
+    public void checkDrop(List<String> names) {
+        new RemovalObstacles(settling).checkDrop(names);
+    }
+
     /**
      * Drops a table with its guards, and with the foreign keys to it.
      *
@@ -374,6 +379,7 @@ public final class TableChanges {
 
     /** Empties tables, children before their parents. No writer finds some of those with constraints empty and others not. */
     public void truncate(List<String> names) {
+        new RemovalObstacles(settling).checkTruncate(names);
         if (context.hasBudget()) {
             names.forEach(name -> Truncation.checkBudget(context, existing(name)));
         }
