@@ -118,6 +118,22 @@ public record PendingChange(
                     List.of(), schema);
         }
 
+        public Steps withTruncation(boolean empties) {
+            return new Steps(
+                    hidesRows,
+                    empties,
+                    droppedIndexes,
+                    staged,
+                    fills,
+                    removed,
+                    addedIndexes,
+                    announces,
+                    followers,
+                    sweeps,
+                    discarded,
+                    schema);
+        }
+
         public Steps withoutStaged() {
             return withRows(fills, removed);
         }

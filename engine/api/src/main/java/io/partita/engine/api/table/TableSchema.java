@@ -128,7 +128,8 @@ public record TableSchema(
 
     /** Whether the table may have a part of a committed draft, whose rest is in another table. */
     public boolean isHalfCommitted() {
-        return isInCommit() && AttributeValue.of(true).equals(ofChange("applied"));
+        return isInCommit()
+                && Stream.of("applied", "truncates").map(this::ofChange).anyMatch(AttributeValue.of(true)::equals);
     }
 
     /** Whether the commit of a draft has marked the table. */

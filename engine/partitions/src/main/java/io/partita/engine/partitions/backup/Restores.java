@@ -71,8 +71,7 @@ final class Restores implements JobWork {
                     request.target(),
                     request.group());
         }
-        // A commit empties a table with a history row by row, before it gives the table its new schema.
-        if (schema.isHalfCommitted() || (request.label() == null && schema.isInCommit() && schema.hidesRows())) {
+        if (schema.isHalfCommitted()) {
             throw StoreException.validation("At that time, table " + request.source()
                     + " had only a part of a transaction; restore an earlier or a later state");
         }

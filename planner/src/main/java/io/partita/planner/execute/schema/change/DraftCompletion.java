@@ -168,15 +168,25 @@ record DraftCompletion(ChangeContext context) {
         return null;
     }
 
-    private SqlTable reshape(ChangeLease journal, SqlTable table, DraftVerdict.Fate fate) {
-        PendingChange change = table.rules().change();
+    private SqlTable reshape(ChangeLease journal, SqlTable found, DraftVerdict.Fate fate) {
+        PendingChange change = found.rules().change();
+        // A table with a history is emptied row by row. This step of its mark lets those deletes pass the gate, and
+        // keeps restores from that time.
+        SqlTable table = fate.isEmptied()
+                ? alter(
+                        journal,
+                        found,
+                        found.name(),
+                        marked(found.definition().schema(), change.steps().withTruncation(true), change.draft()),
+                        null)
+                : found;
         if (fate.isEmptied()) {
-            new Truncation(context, journal).truncate(table);
+            new Truncation(context, journal).truncate(table.name());
         }
         change.steps().droppedIndexes().forEach(index -> new IndexWork(context, journal).drop(table.name(), index));
         TableSchema applied = marked(
                 change.steps().schema(),
-                change.steps(),
+                change.steps().withTruncation(false),
                 new PendingChange.DraftMark(
                         change.draft().journal(), change.draft().number(), true));
         return alter(

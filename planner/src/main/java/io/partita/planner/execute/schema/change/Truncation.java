@@ -17,7 +17,6 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.Fence;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.BatchBackoff;
-import io.partita.planner.execute.write.BulkWrites;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryException;
@@ -31,14 +30,11 @@ import java.util.Objects;
  */
 final class Truncation {
     private static final int COUNTED_PAGE_ROWS = 200;
-    private static final int VERSIONED_BATCH = 500;
 
     private final ItemStore store;
     private final SqlCatalog catalog;
     private final BatchBackoff backoff;
     private final Fence fence;
-    private final BulkWrites bulk;
-    private WriteOptions deletion = WriteOptions.DEFAULT;
     private long deleted;
 
     Truncation(ChangeContext context, Fence fence) {
@@ -46,7 +42,6 @@ final class Truncation {
         this.catalog = context.catalog();
         this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
         this.fence = fence;
-        this.bulk = new BulkWrites(context.reads());
     }
 
     /** Counts the items first, because a truncation that stopped at its budget would be half done. */
@@ -78,12 +73,6 @@ final class Truncation {
         } finally {
             catalog.invalidate(table);
         }
-    }
-
-    /** Empties a table that the commit of a draft has marked. Only deletes with its schema version pass that mark. */
-    void truncate(SqlTable marked) {
-        deletion = marked.guard(WriteOptions.DEFAULT);
-        truncate(marked.name());
     }
 
     /** The store is asked for a history only after it has refused, because that needs a further permission. */
@@ -137,10 +126,10 @@ final class Truncation {
     }
 
     private void delete(String table, KeySchema key, List<Item> items) {
-        int most = deletion.schemaVersion() == 0 ? store.capabilities().maxBatchWrite() : VERSIONED_BATCH;
+        int most = store.capabilities().maxBatchWrite();
         List<WriteRequest> left = new ArrayList<>();
         for (Item item : items) {
-            left.add(new WriteRequest.Delete(table, keyOf(key, item), deletion));
+            left.add(new WriteRequest.Delete(table, keyOf(key, item), WriteOptions.DEFAULT));
         }
 
         while (!left.isEmpty()) {
@@ -156,11 +145,6 @@ final class Truncation {
 
     /** What is left of a batch. The service refuses one of which it can process nothing. */
     private List<WriteRequest> send(List<WriteRequest> batch) {
-        if (deletion.schemaVersion() != 0) {
-            // A batch of the protocol has no place for a version.
-            fence.around(() -> bulk.send(batch));
-            return List.of();
-        }
         try {
             return fence.around(() -> store.batchWrite(new BatchWriteRequest(batch)))
                     .unprocessed();
