@@ -28,8 +28,8 @@ public enum ConnectionProperty {
     EDITION(
             "edition",
             "1",
-            "1|2",
-            "Edition 2 replaces some harmful meanings of statements. New programs should choose it."),
+            "1|2|3",
+            "Each edition replaces some harmful meanings of statements. New programs should choose 3."),
     UNKNOWN_NAMES(
             "unknownNames",
             "auto",

@@ -11,7 +11,8 @@ final class EditionOption {
     @Option(
             names = "--edition",
             paramLabel = "N",
-            description = "The edition of SQL for PostgreSQL's clients, 1 or 2. Choose 2 for new programs. Default: 1")
+            description =
+                    "The edition of SQL for PostgreSQL's clients, 1, 2 or 3. Choose 3 for new programs. Default: 1")
     private @Nullable String edition;
 
     /** Adds the edition to the properties of the sessions, and returns what is wrong with it, or null. */
