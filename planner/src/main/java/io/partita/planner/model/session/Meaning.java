@@ -73,6 +73,8 @@ public enum Meaning {
     WHOLE_MIGRATIONS(2, 2),
     /** A subquery with SELECT VALUE is a collection, a star after an element gives its members, and FROM yields a value that is no collection. */
     PARTIQL_COLLECTIONS(2, Meaning.NEVER),
+    /** The catalog spells the constants of a default with their types. */
+    TYPED_DEFAULTS(Meaning.NEVER, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */
