@@ -19,6 +19,7 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
     public static final String POSITION = "position";
 
     private static final String CREATOR = "partita-creator";
+    private static final String SENDER = "partita-sender";
     private static final Pattern MARKER = Pattern.compile(String.join(
             "|", SystemTable.JOURNAL, SystemTable.JOB, SystemTable.NEXT, SystemTable.FORMER, SystemTable.GUARDS));
 
@@ -49,12 +50,22 @@ public record WorkTable(String name, String prefix, Kind kind, String rest) {
             return table;
         }
         Map<String, String> tags = new HashMap<>(TableSchema.otherTags(table.tags()));
-        tags.putIfAbsent(CREATOR, user);
+        tags.remove(SENDER);
+        if (tags.putIfAbsent(CREATOR, user) != null) {
+            tags.put(SENDER, user);
+        }
         return table.with(table.schema(), tags);
     }
 
     /** The user who has created a journal or job. It is null without users, and for a table of release 0.5.0. */
     public static @Nullable String creator(TableDefinition table) {
         return table.tags().get(CREATOR);
+    }
+
+    /** Whether a journal or job has a creator, and a user is neither that one nor her cache node. */
+    public static boolean isForeignTo(String user, TableDefinition table) {
+        return creator(table) != null
+                && !user.equals(creator(table))
+                && !user.equals(table.tags().get(SENDER));
     }
 }

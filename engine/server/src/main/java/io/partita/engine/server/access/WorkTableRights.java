@@ -15,6 +15,7 @@ import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
+import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.policy.Access;
 import io.partita.engine.server.policy.Action;
@@ -69,6 +70,12 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
         }
         Permissions user = own.ofUser();
         boolean isCreator = user != null && user.principal().userName().equals(WorkTable.creator(stored));
+        if (work.kind() == WorkTable.Kind.JOB
+                && action == Action.PUT_ITEM
+                && user != null
+                && WorkTable.isForeignTo(user.principal().userName(), stored)) {
+            refusePreparation(work, access);
+        }
         return work.kind() == WorkTable.Kind.JOB
                 ? permitJob(work, access, isCreator)
                 : permitJournal(work, stored, action, isCreator);
@@ -119,6 +126,17 @@ record WorkTableRights(Permission own, ItemStore store, Resources resources) {
         return Stream.concat(Stream.of(head(job)), action == Action.PUT_ITEM ? items(access) : Stream.empty())
                 .allMatch(item -> !(item.get(TABLE) instanceof AttributeValue.StringValue table)
                         || permitJobOf(job.prefix() + table.value(), action, isCreator));
+    }
+
+    /** A driver of 0.5.0 reuses the table of a failed job, whose creator could then read the values of another user. */
+    private static void refusePreparation(WorkTable job, Access put) {
+        if (items(put)
+                .anyMatch(item -> item.get("phase") instanceof AttributeValue.StringValue phase
+                        && phase.value().equalsIgnoreCase("preparing"))) {
+            throw new ServiceException(
+                    ErrorType.ACCESS_DENIED,
+                    "The job " + job.rest() + " belongs to another user; run DROP JOB first, or choose another name");
+        }
     }
 
     /** A job has only values that its creator has read or given, so she needs no right on the other rows. */

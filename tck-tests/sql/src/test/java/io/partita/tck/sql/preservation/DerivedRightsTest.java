@@ -162,7 +162,7 @@ class DerivedRightsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"server", "driver"})
+    @ValueSource(strings = {"server", "driver", "released"})
     void aJobCannotBeTurnedToAnotherTableOrUser(String way) throws Exception {
         try (Connection admin = connect("admin", way, "again" + way);
                 Connection tenant = connect("tenant", way, "again" + way)) {
@@ -172,6 +172,11 @@ class DerivedRightsTest {
             assertThat(attempt(tenant, "UPSERT INTO partita_job_fix (\"position\", \"table\") VALUES (0, 'secret')"))
                     .startsWith(DENIED);
             assertThat(run(tenant, "SHOW JOBS")).contains("preparing");
+            if (way.equals("released")) {
+                assertThat(attempt(admin, "UPDATE /*+ JOB(fix) */ pay SET n = 0"))
+                        .startsWith(DENIED);
+                run(admin, "DROP JOB fix");
+            }
             assertThat(run(admin, "UPDATE /*+ JOB(fix) */ pay SET n = 0")).isEqualTo("#2");
             assertThat(attempt(tenant, "SHOW JOB fix")).startsWith(DENIED);
         }
