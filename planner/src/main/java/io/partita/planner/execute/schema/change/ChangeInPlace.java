@@ -11,7 +11,6 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
-import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.write.constraint.Guards;
 import io.partita.planner.model.catalog.SchemaKinship;
@@ -52,7 +51,6 @@ final class ChangeInPlace {
     private final boolean hadGuards;
     private final boolean keepsGuards;
     private boolean hasWritten;
-    private TableDescription.Size sizeWhenHeld = TableDescription.Size.ZERO;
 
     /** @param repairs whether hidden attributes are computed again although their columns stay */
     ChangeInPlace(
@@ -164,7 +162,9 @@ final class ChangeInPlace {
                         .equals(RelatedTables.parents(target.rules(), target.name()));
         boolean isOnline = admitsWrites(steps, isConcurrent);
         boolean fillsOnline = !steps.fills().isEmpty() && !readsRows() && context.worksOnline(before);
-        TableDescription.Size measured = fillsOnline ? measure(steps) : null;
+        if (fillsOnline) {
+            RowRoom.require(context, before, steps.conversion());
+        }
         if (!(isRecordAlone || isOnline) || !isAkin()) {
             awaitWriters(() -> {});
         }
@@ -188,31 +188,10 @@ final class ChangeInPlace {
                 completion.complete(lease);
             });
         }
-        if (measured != null) {
-            ChangeOutcome.afterwards(
-                    target.name(),
-                    "its new indexes may be missing, and its rows were not measured again",
-                    () -> measureAgain(steps, measured));
+        if (fillsOnline) {
+            RowRoom.reportLate(context, target, steps.conversion());
         }
         return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
-    }
-
-    /** Checks that each row has room for the defaults, and returns the size that the table had before that scan. */
-    private TableDescription.Size measure(Steps steps) {
-        TableDescription.Size size = context.store().describeKeys(before.name()).size();
-        RowRoom.require(context, before, steps.conversion());
-        return size;
-    }
-
-    /** A writer may have filled a row after the first scan had passed it. */
-    private void measureAgain(Steps steps, TableDescription.Size measured) {
-        if (!measured.equals(sizeWhenHeld)) {
-            RowRoom.forEachOverflowing(
-                    context,
-                    target,
-                    steps.conversion(),
-                    row -> RowRoom.warn(context, target, row, "it would have more than 400 KB"));
-        }
     }
 
     private boolean isAkin() {
@@ -360,7 +339,6 @@ final class ChangeInPlace {
     private void prepare(
             ChangeLease lease, Steps steps, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
         lease.hold(undoing(true));
-        sizeWhenHeld = lease.table().description().size();
         try {
             IndexWork.requireSame(before, lease.table());
             whenHeld.run();

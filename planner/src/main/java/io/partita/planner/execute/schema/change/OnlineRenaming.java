@@ -49,7 +49,11 @@ final class OnlineRenaming {
 
         ChangeLease lease = new ChangeLease(context, before, true);
         new ChangeOutcome(settling).run(lease, before.name(), () -> run(lease, whenHeld));
-        return lease.stage() == ChangeLease.Stage.COMMITTED;
+        if (lease.stage() != ChangeLease.Stage.COMMITTED) {
+            return false;
+        }
+        RowRoom.reportLate(context, context.imagine(after, before.description().created()), conversion);
+        return true;
     }
 
     private boolean onlyRenames() {

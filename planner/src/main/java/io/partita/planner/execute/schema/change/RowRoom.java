@@ -8,6 +8,9 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Refuses a change of columns for which a row has no room. That has to happen before the commit, because nothing can take the change back afterwards. */
@@ -54,21 +57,46 @@ public final class RowRoom {
 
     /** Scans a table before a conversion, while its writers go on. */
     static void require(ChangeContext context, SqlTable table, Conversion conversion) {
-        forEachOverflowing(context, table, conversion, row -> {
-            throw lacking(table, row);
-        });
+        measure(
+                context,
+                table,
+                conversion,
+                rows -> conversion.overflowing(rows).forEach(row -> {
+                    throw lacking(table, row);
+                }));
+    }
+
+    /** Scans a table after a conversion, because a writer may have filled a row that the first scan had passed. The size of the table need not show that. */
+    static void reportLate(ChangeContext context, SqlTable table, Conversion done) {
+        Conversion defaults = new Conversion(Map.of(), Set.of(), done.filled());
+        ChangeOutcome.afterwards(
+                table.name(),
+                "its new indexes may be missing, and its rows were not measured again",
+                () -> measure(
+                        context,
+                        table,
+                        done,
+                        rows -> defaults.overflowing(rows).forEach(row -> reportLate(context, table, row))));
+    }
+
+    private static void reportLate(ChangeContext context, SqlTable table, Item row) {
+        if (fits(row)) {
+            warn(context, table, row, "it would have more than 400 KB");
+        } else {
+            context.execution()
+                    .warn(new Execution.Warning(
+                            Execution.Warning.NOT_ATOMIC,
+                            name(table, row)
+                                    + " has more than 400 KB with its new names; shorten that row with UPDATE"));
+        }
     }
 
     /** A draft checks its conversions itself, which spares it a copy of the table. */
-    static void forEachOverflowing(
-            ChangeContext context, SqlTable table, Conversion conversion, Consumer<Item> action) {
+    private static void measure(
+            ChangeContext context, SqlTable table, Conversion conversion, Consumer<List<Item>> action) {
         if (conversion.growth() > 0 && !context.execution().isInDraft()) {
             try (ChangeLease none = new ChangeLease(context, table, false)) {
-                context.forEachPage(
-                        table,
-                        "measuring " + table.name(),
-                        none,
-                        rows -> conversion.overflowing(rows).forEach(action));
+                context.forEachPage(table, "measuring " + table.name(), none, action);
             }
         }
     }

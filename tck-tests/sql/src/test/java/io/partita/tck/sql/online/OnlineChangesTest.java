@@ -108,7 +108,7 @@ class OnlineChangesTest {
                     assertThatThrownBy(() -> other.run("UPDATE orders SET \"email\" = 'early' WHERE id = 2"))
                             .hasMessageContaining("the name email");
                 }))
-                .containsOnly("checking orders");
+                .containsOnly("checking orders", "measuring orders");
         assertThat(other.run("SELECT id FROM mails WHERE mail IN ('new', 'm2') ORDER BY id"))
                 .containsExactly("1", "2");
         assertThat(other.items("SELECT id FROM orders WHERE email = 'm9'")).isEqualTo(1);
@@ -128,11 +128,13 @@ class OnlineChangesTest {
         assertThat(change(
                         "ALTER TABLE orders RENAME id TO num",
                         () -> other.run("UPDATE orders SET mail = 'new' WHERE id = 1")))
-                .containsOnly("checking orders");
+                .allMatch(task -> task.matches("(checking|measuring) orders"))
+                .isNotEmpty();
         assertThat(change(
                         "ALTER TABLE lines RENAME n TO line, RENAME ordered TO num",
                         () -> other.run("DELETE FROM lines WHERE ordered = 3 AND n = 1")))
-                .containsOnly("checking lines");
+                .allMatch(task -> task.matches("(checking|measuring) lines"))
+                .isNotEmpty();
         assertThat(other.run("SELECT MIN(line) FROM orders JOIN lines USING (num) WHERE mail = 'm3'"))
                 .containsExactly("2");
         assertThat(other.run("SELECT mail FROM orders WHERE num < 3 ORDER BY num"))
@@ -155,7 +157,8 @@ class OnlineChangesTest {
         assertThat(change(
                         "ALTER TABLE visits RENAME site TO host, RENAME took TO millis",
                         () -> other.run("DELETE FROM visits WHERE site = 0 AND n = 1100")))
-                .containsOnly("checking visits");
+                .allMatch(task -> task.matches("(checking|measuring) visits"))
+                .isNotEmpty();
         other.run("DELETE FROM visits WHERE host = 0 AND n = 1098");
         String quickest = "SELECT n FROM visits WHERE host = 0 AND millis < -1093 ORDER BY millis";
         assertThat(other.run(quickest)).containsExactly("1096", "1094");
@@ -286,15 +289,22 @@ class OnlineChangesTest {
         }
     }
 
-    @Test
-    void aRowThatIsFilledBehindTheScanIsReported() throws SQLException {
-        owner.script("CREATE TABLE docs (id INT PRIMARY KEY, b TEXT)\nINSERT INTO docs (id) SELECT id FROM orders");
-        String first = other.run("SELECT id FROM docs LIMIT 1").get(0);
-        change(
-                "ALTER TABLE docs ADD state TEXT DEFAULT 'new'",
-                () -> other.run("UPDATE docs SET b = REPEAT('x', 409590) WHERE id = " + first));
+    @ParameterizedTest
+    @ValueSource(strings = {"ADD state TEXT DEFAULT 'new'", "RENAME b TO a_much_longer_name"})
+    void aRowThatIsFilledBehindTheScanIsReported(String action) throws SQLException {
+        owner.script(
+                "CREATE TABLE docs (id INT PRIMARY KEY, b TEXT)\nINSERT INTO docs (id, b) SELECT id, '' FROM orders");
+        List<String> first = other.run("SELECT id FROM docs LIMIT 2");
+        owner.run("UPDATE docs SET b = REPEAT('x', 204795) WHERE id IN (" + String.join(", ", first) + ")");
+        // The table keeps its size.
+        change("ALTER TABLE docs " + action, () -> {
+            other.run("UPDATE docs SET b = b || b WHERE id = " + first.get(0));
+            other.run("UPDATE docs SET b = '' WHERE id = " + first.get(1));
+        });
         assertThat((Throwable) owner.statement().getWarnings())
-                .hasMessageContaining("id = " + first)
+                .hasMessageContaining("id = " + first.get(0))
                 .hasMessageContaining("400 KB");
+        other.run("UPDATE docs SET " + (action.startsWith("ADD") ? "b" : "a_much_longer_name") + " = '' WHERE id = "
+                + first.get(0));
     }
 }
