@@ -14,6 +14,7 @@ import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.schema.change.TableHolds;
+import io.partita.planner.execute.schema.change.Truncation;
 import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.transaction.CommitFailures;
@@ -87,6 +88,26 @@ public final class Draft implements AutoCloseable {
                 && execution.options().allowsDrafts(shared.catalog().capabilities())
                 && execution.lockedTables().isEmpty()
                 && mayTake(shared, Stream.of(changing.before().name()));
+    }
+
+    /** Whether a statement is a TRUNCATE that deletes rows one by one, so that only a draft keeps it whole. */
+    public static boolean suitsTruncation(QueryEngine shared, Plan plan, Execution execution) {
+        if (!(plan instanceof Plan.TruncatingTable truncating)
+                || !execution.options().draftsDefinitions(shared.catalog().capabilities())
+                || !execution.options().keepsStatementsWhole(shared.catalog().capabilities())
+                || !execution.lockedTables().isEmpty()) {
+            return false;
+        }
+        try {
+            return truncating.tables().stream()
+                            .map(shared.catalog()::table)
+                            .anyMatch(table -> Truncation.recordsDeletions(
+                                    shared.transactions().store(), table))
+                    && mayTake(shared, truncating.tables().stream());
+        } catch (QueryException | StoreException outdated) {
+            // The execution plans the statement again, or reports the failure.
+            return false;
+        }
     }
 
     private static boolean mayTake(QueryEngine shared, Stream<String> tables) {

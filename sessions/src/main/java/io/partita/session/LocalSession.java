@@ -1,5 +1,7 @@
 package io.partita.session;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.Draft;
 import io.partita.planner.PreparedQuery;
@@ -19,6 +21,16 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         execution.forgetBlocks();
+        if (Draft.suitsTruncation(engine, query.lastPlan(), execution)) {
+            try {
+                return inDraft(query, parameters, execution);
+            } catch (QueryException failure) {
+                if (!isBeyondDrafts(failure)) {
+                    throw failure;
+                }
+            }
+        }
+
         try {
             return query.execute(parameters, execution);
         } catch (QueryException failure) {
@@ -28,6 +40,21 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
                 throw failure;
             }
         }
+        return inDraft(query, parameters, execution);
+    }
+
+    /** A TRUNCATE has to work without the rights and the room that a draft needs, above all on a full disk. */
+    private static boolean isBeyondDrafts(QueryException failure) {
+        return switch (failure.code()) {
+            case NOT_SUPPORTED, SPILL_EXCEEDED, SPILL_FAILED, MEMORY_EXCEEDED, TRANSACTION_TOO_LARGE -> true;
+            default ->
+                failure.isDenial()
+                        || (failure.getCause() instanceof StoreException cause
+                                && cause.code() == ErrorCode.STORAGE_FULL);
+        };
+    }
+
+    private Outcome inDraft(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         LocalTransaction own = begin(Isolation.READ_COMMITTED);
         try {
             Outcome outcome = own.executeLarge(query, parameters, execution);

@@ -433,7 +433,7 @@ final class ColumnAlterations {
             draft.options.remove(TableTraits.AUTO_INCREMENT_TAG);
             draft.options.remove(TableTraits.SERIAL_TAG);
             if (draft.newSequence == null) {
-                draft.following.add(new Plan.DroppingSequence(storedIdentity().sequence(), true));
+                draft.following.add(new Plan.DroppingSequence(storedIdentity().sequence(), true, true));
             }
             draft.newSequence = null;
         }

@@ -129,7 +129,7 @@ final class SequenceBinder {
             }
             plans.add(new TableAlteration(table, binding).disown(name, columns, drop.position()));
         }
-        plans.add(new Plan.DroppingSequence(name, drop.ifExists()));
+        plans.add(new Plan.DroppingSequence(name, drop.ifExists(), !plans.isEmpty()));
         return plans.size() == 1 ? plans.get(0) : new Plan.InOrder(plans);
     }
 

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema;
 
+import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.document.StoredMap;
@@ -7,8 +8,10 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.system.StoredNames;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
+import io.partita.planner.execute.schema.change.RemovalObstacles;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
@@ -55,13 +58,12 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
     /** Finds a refusal before any session is ended or any table is dropped. */
     private void requireDroppable(String database, String table) {
         String refusal = "database \"" + database + "\" stays as it is, because its table \""
-                + StoredNames.shown(table.substring(Databases.prefixOf(database).length())) + "\" ";
-        boolean isProtected;
-        boolean isDenied;
+                + StoredNames.shown(table.substring(Databases.prefixOf(database).length())) + '"';
+        TableDefinition definition;
+        CallerRights rights;
         try {
-            isProtected =
-                    databases.root().describeKeys(table).definition().settings().deletionProtected();
-            isDenied = databases.root().rights(table).denied().contains("DeleteTable");
+            definition = databases.root().describeKeys(table).definition();
+            rights = databases.root().rights(table);
         } catch (StoreException failure) {
             // A user may have the right to drop a table without the right to describe it.
             if (failure.code() == ErrorCode.RESOURCE_NOT_FOUND || failure.code() == ErrorCode.ACCESS_DENIED) {
@@ -69,14 +71,7 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
             }
             throw failure;
         }
-        if (isProtected) {
-            throw StoreException.validation(refusal
-                    + "is protected against deletion; first turn that off with an SDK's UpdateTable of " + table);
-        } else if (isDenied) {
-            throw new StoreException(
-                    ErrorCode.ACCESS_DENIED,
-                    refusal + "may not be dropped by this user, who needs dynamodb:DeleteTable on " + table);
-        }
+        RemovalObstacles.requireDroppable(definition, rights, refusal);
     }
 
     private void outwaitSessions(Plan.DroppingDatabase plan) {

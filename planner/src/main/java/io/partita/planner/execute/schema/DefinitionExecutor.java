@@ -85,14 +85,7 @@ public final class DefinitionExecutor {
 
     private void dispatch(Plan.Defining plan) {
         if (plan instanceof Plan.InOrder several) {
-            for (Plan.Defining step : several.plans()) {
-                if (step instanceof Plan.DroppingSequence dropping
-                        && several.plans().get(0) instanceof Plan.ChangingTable) {
-                    lifecycle.dropDisowned(dropping.sequence());
-                } else {
-                    dispatch(step);
-                }
-            }
+            several.plans().forEach(this::dispatch);
         } else if (plan instanceof Plan.CreatingTable creating) {
             lifecycle.create(creating, creating.filling() == null ? null : () -> queries.apply(creating.filling()));
         } else if (plan instanceof Plan.DroppingTable dropping) {
@@ -230,7 +223,9 @@ public final class DefinitionExecutor {
     }
 
     private void drop(Plan.DroppingSequence plan) {
-        if (!catalog.sequences().drop(plan.sequence()) && !plan.ifExists()) {
+        if (plan.isDisowned()) {
+            lifecycle.dropDisowned(plan.sequence());
+        } else if (!catalog.sequences().drop(plan.sequence()) && !plan.ifExists()) {
             throw new QueryException(QueryErrorCode.UNKNOWN_TABLE, "there is no sequence \"" + plan.sequence() + "\"");
         }
     }

@@ -231,8 +231,12 @@ public sealed interface Plan {
     /** ALTER SEQUENCE … RENAME TO. */
     record RenamingSequence(String sequence, boolean ifExists, String name) implements Defining {}
 
-    /** DROP SEQUENCE. */
-    record DroppingSequence(String sequence, boolean ifExists) implements Defining {}
+    /**
+     * DROP SEQUENCE.
+     *
+     * @param isDisowned whether an earlier step of the statement has taken it from its column
+     */
+    record DroppingSequence(String sequence, boolean ifExists, boolean isDisowned) implements Defining {}
 
     /** A query that moves sequences. All its rows are computed before the first one is returned. */
     record TakingNumber(Reading query) implements Plan {}

@@ -36,6 +36,7 @@ final class OpenWriters {
     private final Supplier<TransactionLocks> owners;
     private final ReadContext context;
     private @Nullable TransactionLocks held;
+    private Set<Lock> taken = Set.of();
 
     OpenWriters(Supplier<TransactionLocks> owners, ReadContext context) {
         this.owners = owners;
@@ -97,8 +98,11 @@ final class OpenWriters {
         return true;
     }
 
-    /** Takes all locks or none, in the place of those that it has. */
+    /** Takes all locks or none, in the place of those that it has. If it has them already, it keeps the others too, for the next tables of a DROP. */
     boolean take(List<Lock> wanted, Duration patience) {
+        if (!wanted.isEmpty() && taken.containsAll(wanted)) {
+            return true;
+        }
         release();
         List<Lock> locks = wanted.stream()
                 .filter(lock -> !context.execution().lockedTables().contains(lock.table()))
@@ -109,7 +113,9 @@ final class OpenWriters {
         held = owners.get();
         boolean isTaken =
                 held.lockIfOffered(locks, new Contention(context.workers().pause(), context.execution(), patience));
-        if (!isTaken) {
+        if (isTaken) {
+            taken = Set.copyOf(wanted);
+        } else {
             release();
         }
         return isTaken;
@@ -119,6 +125,7 @@ final class OpenWriters {
         if (held != null) {
             held.close();
             held = null;
+            taken = Set.of();
         }
     }
 }

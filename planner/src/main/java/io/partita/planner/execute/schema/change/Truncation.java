@@ -28,7 +28,7 @@ import java.util.Objects;
  * Empties a table. Where the store cannot do it at once, it reads its keys, and deletes what they name. Items that are
  * written meanwhile may stay.
  */
-final class Truncation {
+public final class Truncation {
     private static final int COUNTED_PAGE_ROWS = 200;
 
     private final ItemStore store;
@@ -42,6 +42,19 @@ final class Truncation {
         this.catalog = context.catalog();
         this.backoff = new BatchBackoff(context.reads().workers().pause(), context.execution());
         this.fence = fence;
+    }
+
+    /** Whether a table has a stream, or a history that the user may know of. Its rows are then deleted one by one. */
+    public static boolean recordsDeletions(ItemStore store, SqlTable table) {
+        try {
+            return table.definition().settings().stream().isOn()
+                    || store.backups().window(table.name()) != null;
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.ACCESS_DENIED && failure.code() != ErrorCode.NOT_SUPPORTED) {
+                throw failure;
+            }
+            return false;
+        }
     }
 
     /** Counts the items first, because a truncation that stopped at its budget would be half done. */

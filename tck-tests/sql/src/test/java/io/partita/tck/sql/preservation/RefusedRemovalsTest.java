@@ -19,6 +19,7 @@ class RefusedRemovalsTest {
     @Test
     void aStatementFailsBeforeItsFirstTableOrNotAtAll(@TempDir Path directory) throws Exception {
         String grants = Installation.statement("Allow", "*", "own*") + ","
+                + Installation.statement("Allow", "CreateTable DeleteTable", "recovered") + ","
                 + Installation.statement("Allow", "Describe* List* GetItem Scan", "*");
         try (Installation server = new Installation("", directory, Map.of("ann", grants));
                 Connection admin = server.connectToPort("admin", 0, "");
@@ -31,11 +32,14 @@ class RefusedRemovalsTest {
                     "ALTER TABLE former RENAME TO own",
                     "CREATE TABLE own2 (id SERIAL PRIMARY KEY)",
                     "CREATE TABLE plain (id INT PRIMARY KEY)",
+                    "CREATE TABLE recovered (id INT PRIMARY KEY) WITH (pitr = true)",
+                    "INSERT INTO recovered VALUES (1)",
                     "CREATE TABLE streamed (id INT PRIMARY KEY) WITH (stream = 'keys')");
             for (String refused : List.of(
                     "DROP TABLE own, plain",
                     "TRUNCATE own, plain",
                     "TRUNCATE own, streamed",
+                    "TRUNCATE own, recovered",
                     "TRUNCATE own RESTART IDENTITY")) {
                 assertThat(Answers.attempt(ann, refused)).as(refused).startsWith("!42501");
                 assertThat(Answers.attempt(ann, "SELECT id FROM own"))
