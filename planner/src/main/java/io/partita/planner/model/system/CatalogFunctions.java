@@ -87,7 +87,7 @@ final class CatalogFunctions {
                                 .orElse(call.number(0) == 0 ? "-" : "???")),
                 of(
                         "PG_GET_EXPR(expression STRING, relation NUMBER [, pretty BOOLEAN]) STRING",
-                        call -> PgText.expression(call.text(0), call.flag(2))),
+                        call -> new PgDefault(call.objects()).ofNode(call.text(0), call.flag(2))),
                 of(
                         "PG_GET_INDEXDEF(index NUMBER [, column NUMBER, pretty BOOLEAN]) STRING",
                         call -> call.relation(PgIndex.class)

@@ -44,7 +44,7 @@ final class ColumnTypeViews {
                                             .filter(Objects::nonNull)),
                             domain -> ofDeclaration(domain.base()))
                     .qualified("domain", Domain::name)
-                    .with("domain_default", Domain::byDefault)
+                    .with("domain_default", (objects, domain) -> new PgDefault(objects).of(domain))
                     .with("dtd_identifier", domain -> "1"),
             CatalogView.of(
                             "column_domain_usage",
@@ -138,7 +138,7 @@ final class ColumnTypeViews {
     }
 
     /** The type of a column, or the base of its domain. */
-    private static PgType underlying(SchemaObjects objects, PgAttribute row) {
+    static PgType underlying(SchemaObjects objects, PgAttribute row) {
         return row.column().userType() instanceof Domain ? PgType.of(row.column()) : row.type(objects);
     }
 

@@ -42,7 +42,7 @@ final class InformationSchema {
                     .ofRelation(row -> row.relation())
                     .with("column_name", row -> row.column().name())
                     .with("ordinal_position", PgAttribute::number)
-                    .with("column_default", InformationSchema::byDefault)
+                    .with("column_default", (objects, row) -> new PgDefault(objects).of(row))
                     .with("is_nullable", row -> yesOrNo(row.column().isNullable()))
                     .with("is_identity", row -> yesOrNo(!row.identity().isEmpty()))
                     .qualified("domain", ColumnTypeViews::domainOf)
@@ -133,11 +133,6 @@ final class InformationSchema {
                         objects.tableNames(only)
                                 .map(name -> new TableRow(StoredNames.shown(name), false, PgNamespace.of(name))),
                         objects.views(only).map(view -> new TableRow(view.name(), true, PgNamespace.PUBLIC)));
-    }
-
-    private static @Nullable String byDefault(SchemaObjects objects, PgAttribute row) {
-        String expression = row.column().generated() == null ? row.expression() : null;
-        return expression != null && objects.isOfPostgresql() ? PgText.expression(expression, false) : expression;
     }
 
     private static boolean isWhole(SchemaObjects objects) {

@@ -94,7 +94,7 @@ final class RelationViews {
                     .with("attndims", row -> row.type().isArray() ? 1 : 0)
                     .with("atttypmod", row -> row.attribute().modifier())
                     .with("attnotnull", row -> !row.column().isNullable())
-                    .with("atthasdef", row -> row.attribute().expression() != null)
+                    .with("atthasdef", (objects, row) -> new PgDefault(objects).exists(row.attribute()))
                     .with("attidentity", row -> row.attribute().identity())
                     .with("attgenerated", row -> row.column().generated() == null ? "" : "s")
                     .with("attcollation", row -> row.type().collation())
@@ -103,7 +103,7 @@ final class RelationViews {
                     .with("attislocal", row -> true),
             CatalogView.of(
                             "pg_attrdef",
-                            objects -> PgAttribute.declared(objects).filter(column -> column.expression() != null))
+                            objects -> PgAttribute.declared(objects).filter(new PgDefault(objects)::exists))
                     .with(
                             "oid",
                             column -> new Oids("default")
@@ -112,7 +112,7 @@ final class RelationViews {
                                             column.column().name()))
                     .with("adrelid", column -> column.relation().oid())
                     .with("adnum", PgAttribute::number)
-                    .with("adbin", PgAttribute::expression),
+                    .with("adbin", (objects, column) -> new PgDefault(objects).node(column)),
             CatalogView.of("pg_description", RelationViews::remarks)
                     .with("objoid", Remark::oid)
                     .with("classoid", Remark::catalog)

@@ -57,7 +57,7 @@ final class TypeViews {
                     .with("typcollation", PgType::collation)
                     .with(
                             "typdefault",
-                            type -> type.domain() == null ? null : type.domain().byDefault()),
+                            (objects, type) -> type.domain() == null ? null : new PgDefault(objects).of(type.domain())),
             CatalogView.of("pg_enum", TypeViews::labels)
                     .with("oid", EnumLabel::oid)
                     .with("enumtypid", label -> label.type().oid())

@@ -65,7 +65,16 @@ class PostgresqlClientsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"describe.psql", "metabase.sql", "grafana.sql", "npgsql.sql", "catalog.sql", "forms.sql"})
+    @ValueSource(
+            strings = {
+                "describe.psql",
+                "metabase.sql",
+                "grafana.sql",
+                "npgsql.sql",
+                "catalog.sql",
+                "forms.sql",
+                "defaults.sql"
+            })
     void psqlPrintsTheSame(String script) throws Exception {
         compare(psql(script));
     }
