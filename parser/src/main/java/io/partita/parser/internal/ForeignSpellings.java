@@ -126,8 +126,7 @@ final class ForeignSpellings {
                     }
                 }
                 case PartitaLexer.BACKQUOTED_NAME -> tokens.setType(at, PartitaLexer.QUOTED_NAME);
-                case PartitaLexer.DOT ->
-                    namesSchema |= BEFORE_TABLE.contains(tokens.type(at - 2)) && isName(at - 1, "public");
+                case PartitaLexer.DOT -> namesSchema |= beginsTable(at - 1) && isName(at - 1, "public");
                 default -> {}
             }
         }
@@ -151,6 +150,13 @@ final class ForeignSpellings {
         ReportWords.resolve(tokens, dropped);
         OperatorSigns.resolve(tokens, dropped);
         return dropped.isEmpty() ? tokens : tokens.without(dropped);
+    }
+
+    private boolean beginsTable(int at) {
+        return BEFORE_TABLE.contains(tokens.type(at - 1))
+                || (at == 1 && isName(0, "copy"))
+                || tokens.type(0) == PartitaLexer.BACKUP
+                || tokens.type(0) == PartitaLexer.RESTORE;
     }
 
     /** Calcite ends each cast to text with a character set. All text is Unicode, which includes every such set. */

@@ -227,6 +227,11 @@ final class RelationBuilder {
         Optional<Identifier> index = path.steps().isEmpty()
                 ? Optional.empty()
                 : Optional.of(((NameStep) path.steps().get(0)).name());
+        if (index.isPresent() && builders.hasSchema() && path.root().text().equalsIgnoreCase("public")) {
+            // After a comma or a parenthesis, the tokens alone do not tell the schema from a path.
+            builders.queries().scope().add(alias.orElse(index.get()));
+            return new TableReference(index.get(), Optional.empty(), alias, source.position(context));
+        }
         // The name of the schema is no table, so that a second of its views is not taken for a path.
         builders.queries()
                 .scope()
