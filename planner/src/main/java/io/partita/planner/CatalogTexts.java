@@ -28,8 +28,9 @@ public record CatalogTexts(SqlCatalog catalog) implements StoredTexts {
     }
 
     @Override
-    public UnaryOperator<View> following(Plan.ChangingTable change, Consumer<Execution.Warning> warnings) {
+    public UnaryOperator<View> following(
+            Plan.ChangingTable change, boolean reportsRenaming, Consumer<Execution.Warning> warnings) {
         FollowingViews views = new FollowingViews(change, catalog);
-        return view -> views.follow(view, warnings);
+        return view -> views.follow(view, reportsRenaming, warnings);
     }
 }

@@ -189,7 +189,7 @@ public final class PlanExecutor {
             if (defining instanceof Plan.OfBackups backups) {
                 new BackupExecutor(catalog, context(store, arguments, execution, true), changes(execution))
                         .execute(backups);
-                ShortNames.warn(defining, execution);
+                advise(defining, execution);
                 return new Outcome.Done();
             }
             ReadContext context = context(store, arguments, execution, true);
@@ -201,7 +201,7 @@ public final class PlanExecutor {
                         return items;
                     })
                     .execute(defining);
-            ShortNames.warn(defining, execution);
+            advise(defining, execution);
             return copied.isEmpty() || !execution.options().has(Meaning.COUNTED_COPIES)
                     ? new Outcome.Done()
                     : new Outcome.Count(copied.get(0).count());
@@ -302,6 +302,14 @@ public final class PlanExecutor {
     private ConstrainedWrites constrained(WritePlan write, Arguments arguments, Execution execution) {
         return new ConstrainedWrites(
                 write, atomic(execution), catalog, definitions::defaultsOf, context(arguments, execution, true));
+    }
+
+    private static void advise(Plan.Defining done, Execution execution) {
+        if (execution.options().has(Meaning.QUIET_DEFINITIONS)) {
+            execution.withdrawAdvice();
+        } else {
+            ShortNames.warn(done, execution);
+        }
     }
 
     private Outcome setConstraints(Plan.SettingConstraints plan, Execution execution) {

@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,7 +152,7 @@ public final class DefinitionExecutor {
             List<Execution.Warning> ofViews = new ArrayList<>();
             views.change(
                     plan,
-                    texts.following(plan, ofViews::add),
+                    texts.following(plan, !execution.options().has(Meaning.QUIET_DEFINITIONS), ofViews::add),
                     (after, whenHeld) -> changes.change(
                             plan, sequence == null ? after : TableLifecycle.withSequence(after, sequence), whenHeld));
             ofViews.forEach(execution::warn);

@@ -18,5 +18,6 @@ public interface StoredTexts {
     RowDefaults defaultsOf(SqlTable table);
 
     /** Gives each view as it must be after a change of a table, and reports what the user should know of that. */
-    UnaryOperator<View> following(Plan.ChangingTable change, Consumer<Execution.Warning> warnings);
+    UnaryOperator<View> following(
+            Plan.ChangingTable change, boolean reportsRenaming, Consumer<Execution.Warning> warnings);
 }

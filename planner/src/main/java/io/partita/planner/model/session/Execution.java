@@ -443,6 +443,14 @@ public final class Execution extends CallLimit {
         }
     }
 
+    /** Takes back the warnings that only advise on costs, and say nothing against the outcome. */
+    public void withdrawAdvice() {
+        synchronized (warnings) {
+            warnings.keySet()
+                    .removeIf(key -> key instanceof Warning warning && Warning.ADVICE.contains(warning.sqlState()));
+        }
+    }
+
     /** Hides the warnings so far, also if they are given again. */
     public void clearWarnings() {
         synchronized (warnings) {
@@ -577,6 +585,8 @@ public final class Execution extends CallLimit {
 
         /** The scan policy has refused the best plan, and another one has run. */
         public static final String PLAIN_PLAN = "01P65";
+
+        private static final Set<String> ADVICE = Set.of(SCAN, THROTTLED, DISCARDED_ITEMS, PLAIN_PLAN);
 
         public static Warning withoutEffect(String words) {
             return new Warning(

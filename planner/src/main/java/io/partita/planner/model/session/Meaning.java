@@ -75,6 +75,10 @@ public enum Meaning {
     PARTIQL_COLLECTIONS(2, Meaning.NEVER),
     /** The catalog spells the constants of a default with their types. */
     TYPED_DEFAULTS(Meaning.NEVER, 3),
+    /** JDBC's metadata has the schema public, under Partita's own name. */
+    PUBLIC_SCHEMA(3, Meaning.NEVER),
+    /** A definition that did what it says gives no warning, because migration tools take one for a failure. */
+    QUIET_DEFINITIONS(3, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -37,13 +37,14 @@ public final class FollowingViews {
     }
 
     /** Returns the view after the change, which equals the given one if it needs nothing. */
-    public View follow(View view, Consumer<Execution.Warning> warnings) {
+    public View follow(View view, boolean reportsRenaming, Consumer<Execution.Warning> warnings) {
         Rewritten result = rewrite(view);
         consequences(result)
                 .forEach(text -> warnings.accept(new Execution.Warning(
                         Execution.Warning.VIEW_AFFECTED, "the view \"" + view.name() + "\" " + text)));
         String name = change.after().name();
-        if (!name.equals(change.before().name())
+        if (reportsRenaming
+                && !name.equals(change.before().name())
                 && view.tables().contains(change.before().name())) {
             warnings.accept(new Execution.Warning(
                     Execution.Warning.VIEW_AFFECTED,
