@@ -30,6 +30,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
 
     private boolean isPostgresql;
     private boolean undoesDefinitions;
+    private @Nullable String onlySchema;
 
     public PartitaDatabase() {
         setCurrentDateTimeFunction("CURRENT_TIMESTAMP");
@@ -42,6 +43,9 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
             isPostgresql = POSTGRESQL.equals(connection.getDatabaseProductName());
             undoesDefinitions = connection instanceof JdbcConnection jdbc
                     && jdbc.getMetaData().supportsDataDefinitionAndDataManipulationTransactions();
+            onlySchema = connection instanceof JdbcConnection jdbc
+                    ? jdbc.getUnderlyingConnection().getSchema()
+                    : null;
         } catch (DatabaseException | SQLException failure) {
             throw new UnexpectedLiquibaseException(failure);
         }
@@ -56,7 +60,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
 
     @Override
     public @Nullable String getJdbcCatalogName(CatalogAndSchema schema) {
-        return isPostgresql ? null : super.getJdbcCatalogName(schema);
+        return onlySchema != null ? null : super.getJdbcCatalogName(schema);
     }
 
     /** What the attribute {@code dbms} of a changelog is compared with. */
@@ -201,7 +205,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
     public void dropDatabaseObjects(CatalogAndSchema schema, SnapshotControl control) throws LiquibaseException {
         for (String name :
                 Arrays.asList(schema.getSchemaName(), schema.getCatalogName(), defaultSchemaName, defaultCatalogName)) {
-            if (name != null && !name.isBlank() && !(isPostgresql && name.equals("public"))) {
+            if (name != null && !name.isBlank() && !name.equals(onlySchema)) {
                 throw new DatabaseException(noSchema(name));
             }
         }
@@ -215,6 +219,7 @@ public final class PartitaDatabase extends AbstractJdbcDatabase {
             for (String sequence : sequences()) {
                 statement.execute("DROP SEQUENCE " + statement.enquoteIdentifier(sequence, true));
             }
+            commit();
         } catch (SQLException failure) {
             throw new DatabaseException(failure);
         }
