@@ -2,7 +2,7 @@
 parser grammar Sessions;
 
 sessionText
-    : (setCharacteristics | setSetting | setConfig | resetSetting | showSetting | lockTables | declareCursor | fetchCursor | discard)
+    : (setCharacteristics | setSetting | setConfig | resetSetting | showSetting | lockTables | declareCursor | fetchCursor | discard | alterDatabase)
       SEMICOLON* EOF
     ;
 
@@ -21,6 +21,11 @@ setConfig
 
 resetSetting
     : RESET (ALL | (SESSION | LOCAL)? settingName)
+    ;
+
+// The word after IF is EMPTY.
+alterDatabase
+    : ALTER DATABASE (IF condition=IDENTIFIER | sessionName) (setSetting | resetSetting)
     ;
 
 showSetting

@@ -1,14 +1,15 @@
 package io.partita.jdbc;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.copy.CopyLoad;
 import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.DatabaseDefaults;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
-import io.partita.jdbc.open.ViewsFile;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.Outcome;
@@ -20,6 +21,7 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.LocalTransaction;
 import io.partita.session.service.SessionLimits;
 import io.partita.session.service.UserWorkspace;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.ZoneId;
 import java.util.List;
@@ -70,13 +72,19 @@ public final class DirectConnection implements AutoCloseable {
                 (SessionConnection) Objects.requireNonNull(new PartitaDriver().connect(url, properties)));
     }
 
+    /** Connects to another database of the store that a connection has, with the properties that it was given. */
+    public static Connection beside(Connection open, String database) throws SQLException {
+        return new PartitaDriver().connectBeside((SessionConnection) open.unwrap(PartitaConnection.class), database);
+    }
+
     /** Connects to a workspace of this process, which has the table prefix of the settings. */
-    public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings) {
-        DirectConnection direct = new DirectConnection(new SessionConnection(
-                new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
-                ViewsFile.read(settings),
+    public static DirectConnection to(UserWorkspace workspace, ConnectionSettings settings, DatabaseSettings stored)
+            throws SQLException {
+        DirectConnection direct = new DirectConnection(SessionConnection.open(
+                new DatabaseDefaults(
+                        new ConnectionUrl(ConnectionUrl.PREFIX, new StoreTarget.PrivateMemory(false), settings),
+                        stored),
                 StoreLease.of(workspace, settings.prefix()),
-                workspace.engine(),
                 System::nanoTime));
         // Its client has no way to resolve a commit, so only a network between this process and the items needs a
         // token.

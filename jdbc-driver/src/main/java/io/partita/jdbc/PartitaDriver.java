@@ -9,10 +9,10 @@ import io.partita.jdbc.metadata.ProductVersion;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.DatabaseDefaults;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
-import io.partita.jdbc.open.ViewsFile;
 import io.partita.planner.model.error.QueryException;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -23,6 +23,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.util.List;
 import java.util.Properties;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -67,17 +68,32 @@ public final class PartitaDriver implements Driver {
             return null;
         }
         ConnectionUrl parsed = ConnectionUrl.parse(String.valueOf(url), info == null ? new Properties() : info);
+        return open(parsed, () -> stores.lease(parsed.target(), parsed.settings()), loginTimeout);
+    }
+
+    /** Opens a connection to another database of the same store, with the properties that a connection was given. */
+    Connection connectBeside(SessionConnection open, String database) throws SQLException {
+        open.requireOpen();
+        ConnectionUrl url = open.defaults().named().in(database);
+        return open(
+                url,
+                () -> url.target().equals(open.url().target()) ? open.shareOfStore() : stores.lease(url.target()),
+                0);
+    }
+
+    private SessionConnection open(ConnectionUrl parsed, Supplier<StoreLease> lease, int loginTimeout)
+            throws SQLException {
         try {
             int seconds = loginTimeout > 0 ? loginTimeout : DriverManager.getLoginTimeout();
-            StoreLease store = TimedLogin.lease(() -> stores.lease(parsed.target()), seconds);
+            StoreLease store = TimedLogin.lease(
+                    () -> lease.get().readSettings(parsed.settings().prefix()), seconds);
             try {
                 String database = parsed.settings().text(ConnectionProperty.DATABASE);
                 if (!Databases.of(store.items(), parsed.settings().prefix()).exists(database)) {
                     throw QueryException.unknownDatabase(database);
                 }
-                return new SessionConnection(
-                        parsed, ViewsFile.read(parsed.settings()), store, store.engine(parsed.settings()), nanoClock);
-            } catch (RuntimeException failure) {
+                return SessionConnection.open(new DatabaseDefaults(parsed, store.settings()), store, nanoClock);
+            } catch (SQLException | RuntimeException failure) {
                 store.close();
                 throw failure;
             }

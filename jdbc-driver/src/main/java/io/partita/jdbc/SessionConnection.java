@@ -9,8 +9,10 @@ import io.partita.jdbc.metadata.ReportedProduct;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.DatabaseDefaults;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.StoreTarget;
+import io.partita.jdbc.open.ViewsFile;
 import io.partita.jdbc.statement.KeyColumns;
 import io.partita.jdbc.statement.KeyedQuery;
 import io.partita.jdbc.statement.QueryDeadline;
@@ -62,6 +64,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A connection: a share of an open store, the options of its session, its transactions, and its statements. */
 final class SessionConnection extends TransactedConnection {
+    private final DatabaseDefaults defaults;
     private final ConnectionUrl url;
     private final StoreLease store;
     private final QueryEngine engine;
@@ -86,7 +89,16 @@ final class SessionConnection extends TransactedConnection {
 
     private volatile Duration statementTimeout = Duration.ZERO;
 
-    SessionConnection(
+    static SessionConnection open(DatabaseDefaults defaults, StoreLease store, LongSupplier nanoClock)
+            throws SQLException {
+        ConnectionUrl url = defaults.url();
+        defaults.requireEdition(url.settings().text(ConnectionProperty.EDITION));
+        return new SessionConnection(
+                defaults, url, ViewsFile.read(url.settings()), store, store.engine(url.settings()), nanoClock);
+    }
+
+    private SessionConnection(
+            DatabaseDefaults defaults,
             ConnectionUrl url,
             List<TemporaryView> viewsOfFile,
             StoreLease store,
@@ -95,6 +107,8 @@ final class SessionConnection extends TransactedConnection {
         super(
                 url.settings().is(ConnectionProperty.READ_ONLY),
                 new SessionTransactions(store.session(url.settings()), engine, url.target(), nanoClock));
+        this.defaults = defaults;
+        transactions().checkSettingsBy(defaults::requireEditions);
         this.url = url;
         this.store = store;
         this.engine = engine;
@@ -202,6 +216,14 @@ final class SessionConnection extends TransactedConnection {
 
     LongSupplier nanoClock() {
         return nanoClock;
+    }
+
+    DatabaseDefaults defaults() {
+        return defaults;
+    }
+
+    StoreLease shareOfStore() {
+        return store.again();
     }
 
     ConnectionUrl url() {
@@ -430,6 +452,10 @@ final class SessionConnection extends TransactedConnection {
                     SqlState.INVALID_VALUE,
                     property.propertyName()
                             + " says how the store is reached; it is set before the connection is opened");
+        }
+        if (property == ConnectionProperty.EDITION) {
+            defaults.requireEdition(value);
+            transactions().settings().set(Setting.EDITION, null, false, false);
         }
         properties = properties.with(property, value);
         SettingValues values = transactions().settings();

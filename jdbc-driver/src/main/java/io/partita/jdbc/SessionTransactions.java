@@ -61,6 +61,8 @@ final class SessionTransactions {
     private volatile boolean autoCommit = true;
     private volatile boolean needsTokens = true;
     private volatile DirectConnection.@Nullable SettingRules portRules;
+
+    private volatile DirectConnection.SettingRules ownRules = plan -> {};
     private volatile BooleanSupplier isConnectionReadOnly = () -> false;
     private volatile Isolation isolation = Isolation.READ_COMMITTED;
     private volatile @Nullable Current current;
@@ -140,6 +142,7 @@ final class SessionTransactions {
 
     /** Executes SET or RESET. */
     void changeSettings(Plan.ChangingSettings plan, Execution execution) throws SQLException {
+        ownRules.requireAllowed(plan);
         DirectConnection.SettingRules rules = portRules;
         if (rules != null) {
             rules.requireAllowed(plan);
@@ -174,10 +177,17 @@ final class SessionTransactions {
                     TemporaryView.changed(settings.state().views(), change.dropped(), change.created()),
                     isInProgress());
             return new Outcome.Done();
+        } else if (plan instanceof Plan.AlteringDatabase alter && alter.ifEmpty() && isInProgress()) {
+            execution.warn(
+                    new Execution.Warning(
+                            Execution.Warning.WITHOUT_EFFECT,
+                            "ALTER DATABASE IF EMPTY has no effect in a transaction; run ALTER DATABASE with a name afterwards"));
+            return new Outcome.Done();
         } else if (plan instanceof Plan.OfDatabase && isInProgress()) {
             throw SqlErrors.of(
                     SqlState.TRANSACTION_IN_PROGRESS,
-                    "CREATE DATABASE and DROP DATABASE cannot run inside a transaction block; send the statement by itself, with autocommit");
+                    (plan instanceof Plan.AlteringDatabase ? "ALTER DATABASE" : "CREATE DATABASE and DROP DATABASE")
+                            + " cannot run inside a transaction block; send the statement by itself, with autocommit");
         } else if (plan instanceof Plan.LockingTables && !isInProgress()) {
             throw SqlErrors.of(
                     SqlState.NO_TRANSACTION,
@@ -522,6 +532,10 @@ final class SessionTransactions {
     /** Says that the connection serves a client of PostgreSQL's port. */
     void servePort(DirectConnection.SettingRules rules) {
         portRules = rules;
+    }
+
+    void checkSettingsBy(DirectConnection.SettingRules rules) {
+        ownRules = rules;
     }
 
     /** Says that no commit will be sent again or resolved. */

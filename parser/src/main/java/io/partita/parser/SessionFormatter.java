@@ -26,6 +26,12 @@ final class SessionFormatter {
         }
     }
 
+    static void alter(Statement.AlterDatabase alter, SqlText sql) {
+        sql.add("ALTER DATABASE ");
+        alter.database().ifPresentOrElse(database -> name(database, sql), () -> sql.add("IF EMPTY"));
+        set(new Statement.SetSettings(alter.setting().stream().toList(), false, alter.position()), sql.add(" "));
+    }
+
     static void show(Statement.ShowSetting show, SqlText sql) {
         nameOrAll(show.name(), sql.add("SHOW "));
     }

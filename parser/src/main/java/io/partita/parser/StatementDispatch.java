@@ -230,6 +230,7 @@ final class StatementDispatch {
                         Begin.class,
                         (f, begin) -> f.sql.add("BEGIN" + isolation(begin.isolation()) + access(begin.readOnly())))
                 .on(Statement.SetSettings.class, (f, set) -> SessionFormatter.set(set, f.sql))
+                .on(Statement.AlterDatabase.class, (f, alter) -> SessionFormatter.alter(alter, f.sql))
                 .on(Statement.ShowSetting.class, (f, show) -> SessionFormatter.show(show, f.sql))
                 .on(Statement.DeclareCursor.class, (f, declare) -> SessionFormatter.declare(declare, f.sql))
                 .on(Statement.FetchCursor.class, (f, fetch) -> SessionFormatter.fetch(fetch, f.sql))

@@ -601,6 +601,8 @@ final class RandomStatements {
             new Statement.SetSettings(
                     List.of(new Statement.SettingValue("timezone", dice.maybe(50, () -> name))), dice.chance(30), NONE),
             new Statement.CreateDatabase(dice.chance(50), dice.name(), List.of(), NONE),
+            new Statement.AlterDatabase(
+                    Optional.of("shop"), Optional.of(new Statement.SettingValue("edition", Optional.of("3"))), NONE),
             new Statement.DropDatabase(dice.chance(50), dice.name(), dice.chance(50), NONE),
             new Statement.ShowSetting(dice.maybe(50, () -> "partita.edition"), NONE),
             new Statement.DeclareCursor(name, dice.chance(50), "SELECT 1", NONE),

@@ -45,6 +45,12 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         return url != null && (url.startsWith(PREFIX) || url.startsWith(POSTGRESQL_PREFIX));
     }
 
+    /** The same URL for another database. */
+    public ConnectionUrl in(String database) throws SQLException {
+        ConnectionSettings other = settings.with(ConnectionProperty.DATABASE, database);
+        return new ConnectionUrl(address, target(address.substring(PREFIX.length()), other), other);
+    }
+
     /** The address as metadata reports it in a dialect. */
     public String addressIn(SessionOptions.Dialect dialect) {
         return dialect.has(Meaning.POSTGRESQL_METADATA)

@@ -1,6 +1,8 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.session.SessionDialler;
 import io.partita.engine.cache.Cache;
 import io.partita.engine.cache.CacheListener;
@@ -20,6 +22,8 @@ final class OpenStore {
     private final Map<CacheOptions, Cache> caches = new ConcurrentHashMap<>();
 
     private final DefinitionMark lastDefinition = new DefinitionMark();
+
+    private final Map<String, DatabaseSettings> lastSettings = new ConcurrentHashMap<>();
 
     private record Layer(String prefix, @Nullable CacheOptions cache) {}
 
@@ -49,6 +53,21 @@ final class OpenStore {
             Cache shared = caches.computeIfAbsent(cache, options -> Cache.open(items, options, CacheListener.NONE));
             return new QueryEngine(shared.forWrites(), shared.forQueries(), prefix);
         });
+    }
+
+    /** While a server is away, further connections still open, with what it has answered last. */
+    DatabaseSettings settings(String prefix) {
+        try {
+            DatabaseSettings settings = items.databaseSettings(prefix);
+            lastSettings.put(prefix, settings);
+            return settings;
+        } catch (StoreException failure) {
+            DatabaseSettings last = lastSettings.get(prefix);
+            if (last == null) {
+                throw failure;
+            }
+            return last;
+        }
     }
 
     /** Where connections get sessions in a server, or null if the store has none. */

@@ -1,10 +1,12 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ItemStoreProvider;
 import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.jdbc.open.StoreTarget.Directory;
 import io.partita.jdbc.open.StoreTarget.Endpoint;
@@ -41,15 +43,20 @@ public final class SharedStores {
      *     ACCESS_DENIED if an endpoint does not answer, or not to this caller
      */
     public StoreLease lease(StoreTarget target) {
+        return lease(target, ConnectionSettings.DEFAULT);
+    }
+
+    /** The same for a client whose edition and dialect a new database takes. */
+    public StoreLease lease(StoreTarget target, ConnectionSettings creator) {
         if (target instanceof NamedMemory memory) {
             if (stores.containsKey(new NamedMemory(memory.name(), !memory.throttles()))) {
                 throw openOtherwise("The database " + memory.name(), "throttle");
             }
-            OpenStore store = stores.computeIfAbsent(target, absent -> new Shared(open(absent), 0))
+            OpenStore store = stores.computeIfAbsent(target, absent -> new Shared(open(absent, creator), 0))
                     .store();
             return new StoreLease(store, () -> {});
         } else if (target instanceof PrivateMemory) {
-            OpenStore own = open(target);
+            OpenStore own = open(target, creator);
             return new StoreLease(own, own::close);
         }
         StoreTarget one = target instanceof Directory directory ? canonical(directory) : target;
@@ -57,7 +64,9 @@ public final class SharedStores {
             checkProperties(directory);
         }
         Shared shared = stores.compute(
-                one, (key, open) -> open == null ? new Shared(open(key), 1) : new Shared(open.store, open.leases + 1));
+                one,
+                (key, open) ->
+                        open == null ? new Shared(open(key, creator), 1) : new Shared(open.store, open.leases + 1));
         StoreLease lease = new StoreLease(shared.store(), () -> release(one));
         try {
             // Tests the address and the credentials of an endpoint; outside of the map, so that callers wait in
@@ -128,6 +137,26 @@ public final class SharedStores {
             }
         }
         return directory;
+    }
+
+    /** No other connection gets the store before it has its settings. */
+    private static OpenStore open(StoreTarget target, ConnectionSettings creator) {
+        boolean isNew = target instanceof Directory directory
+                ? !directory.readOnly() && !directory.hasDatabase()
+                : !(target instanceof Endpoint);
+        OpenStore store = open(target);
+        try {
+            if (isNew) {
+                Databases.of(store.items(), "")
+                        .found(DatabaseSettings.ofNew(
+                                (int) creator.number(ConnectionProperty.EDITION),
+                                creator.text(ConnectionProperty.DIALECT)));
+            }
+            return store;
+        } catch (RuntimeException failure) {
+            store.close();
+            throw failure;
+        }
     }
 
     private static OpenStore open(StoreTarget target) {

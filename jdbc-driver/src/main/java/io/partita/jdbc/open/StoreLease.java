@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -11,14 +12,23 @@ import io.partita.session.client.SessionSource;
 import io.partita.session.service.UserWorkspace;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** One connection's share of an open store. Safe to share between threads. */
 public final class StoreLease implements AutoCloseable {
     private final OpenStore store;
     private final Runnable release;
+    private final AtomicInteger holders;
     private final AtomicBoolean released = new AtomicBoolean();
+    private volatile DatabaseSettings stored = DatabaseSettings.OF_OTHER_STORE;
 
     StoreLease(OpenStore store, Runnable release) {
+        this(store, release, new AtomicInteger());
+    }
+
+    private StoreLease(OpenStore store, Runnable release, AtomicInteger holders) {
+        holders.incrementAndGet();
+        this.holders = holders;
         this.store = store;
         this.release = release;
     }
@@ -30,6 +40,26 @@ public final class StoreLease implements AutoCloseable {
 
     public ItemStore items() {
         return store.items();
+    }
+
+    /** Returns another share of the store. This one must still be open. */
+    public StoreLease again() {
+        return new StoreLease(store, release, holders);
+    }
+
+    /** Asks the database of a prefix for its {@link #settings}, and returns this share. A failure gives the share back. */
+    public StoreLease readSettings(String prefix) {
+        try {
+            stored = store.settings(prefix);
+            return this;
+        } catch (RuntimeException failure) {
+            close();
+            throw failure;
+        }
+    }
+
+    public DatabaseSettings settings() {
+        return stored;
     }
 
     /** The query layer with the table prefix and the cache of some settings. */
@@ -80,7 +110,7 @@ public final class StoreLease implements AutoCloseable {
     /** Gives the share back; the last one closes a store that is not to stay. A second call does nothing. */
     @Override
     public void close() {
-        if (released.compareAndSet(false, true)) {
+        if (released.compareAndSet(false, true) && holders.decrementAndGet() == 0) {
             release.run();
         }
     }

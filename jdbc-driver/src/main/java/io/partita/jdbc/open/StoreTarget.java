@@ -1,6 +1,7 @@
 package io.partita.jdbc.open;
 
 import io.partita.engine.api.StoreLocation;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,11 @@ public sealed interface StoreTarget {
     record Directory(Path path, boolean readOnly, @Nullable String archive, boolean throttles) implements StoreTarget {
         public Directory(Path path) {
             this(path, false, null, false);
+        }
+
+        /** A store and a node each mark their directory with a file that has the version of its format. */
+        public boolean hasDatabase() {
+            return Files.exists(path.resolve("FORMAT")) || Files.exists(path.resolve("NODE"));
         }
     }
 

@@ -16,6 +16,8 @@ import org.antlr.v4.runtime.Token;
 /** Builds the statements about a session. Which settings exist is for the binder to say. */
 final class SessionBuilder {
     private static final String TIME_ZONE = "timezone";
+    private static final String ALTER_DATABASE =
+            "write ALTER DATABASE name SET setting = value, or ALTER DATABASE name RESET setting";
 
     /** The names that need no sign before their value, and the settings that they stand for. */
     private static final Map<String, String> PHRASES = Map.of(
@@ -59,12 +61,9 @@ final class SessionBuilder {
                     call.TRUE() != null,
                     position);
         } else if (context instanceof PartitaParser.ResetSettingContext reset) {
-            return new Statement.SetSettings(
-                    reset.ALL() != null
-                            ? List.of()
-                            : List.of(new Statement.SettingValue(setting(reset.settingName()), Optional.empty())),
-                    reset.LOCAL() != null,
-                    position);
+            return reset(reset);
+        } else if (context instanceof PartitaParser.AlterDatabaseContext alter) {
+            return alterDatabase(alter);
         } else if (context instanceof PartitaParser.ShowSettingContext show) {
             return new Statement.ShowSetting(
                     Optional.ofNullable(show.settingName()).map(this::setting), position);
@@ -83,7 +82,29 @@ final class SessionBuilder {
         return discard((PartitaParser.DiscardContext) context);
     }
 
-    private Statement set(PartitaParser.SetSettingContext set) {
+    private Statement alterDatabase(PartitaParser.AlterDatabaseContext alter) {
+        Statement.SetSettings change =
+                alter.setSetting() == null ? reset(alter.resetSetting()) : set(alter.setSetting());
+        if (change.isLocal()
+                || (alter.condition != null && !source.text(alter.condition).equalsIgnoreCase("EMPTY"))) {
+            throw source.failure(alter.start, ALTER_DATABASE);
+        }
+        return new Statement.AlterDatabase(
+                Optional.ofNullable(alter.sessionName()).map(this::folded),
+                change.values().stream().findFirst(),
+                source.position(alter));
+    }
+
+    private Statement.SetSettings reset(PartitaParser.ResetSettingContext reset) {
+        return new Statement.SetSettings(
+                reset.ALL() != null
+                        ? List.of()
+                        : List.of(new Statement.SettingValue(setting(reset.settingName()), Optional.empty())),
+                reset.LOCAL() != null,
+                source.position(reset));
+    }
+
+    private Statement.SetSettings set(PartitaParser.SetSettingContext set) {
         String name = setting(set.settingName());
         Token first = set.settingValue(0).start;
         if (set.sign == null && !PHRASES.containsValue(name)) {
@@ -187,6 +208,7 @@ final class SessionBuilder {
                         "SCROLL and BINARY cursors are not supported; write DECLARE name CURSOR [WITH HOLD] FOR query");
             case PartitaLexer.FETCH, PartitaLexer.MOVE ->
                 source.unsupported(at, "a cursor only goes forward; write FETCH or MOVE [count | ALL] FROM name");
+            case PartitaLexer.ALTER -> source.failure(at, ALTER_DATABASE);
             case PartitaLexer.DISCARD -> source.failure(at, "DISCARD takes ALL, SEQUENCES, PLANS or TEMPORARY");
             default -> source.failure(at, "the statement takes one name, or ALL");
         };

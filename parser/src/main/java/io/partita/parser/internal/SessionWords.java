@@ -26,7 +26,9 @@ final class SessionWords {
             "SESSIONS",
             "LOCKS",
             "STATEMENTS",
-            "DATABASES");
+            "DATABASES",
+            "EDITION",
+            "DIALECT");
 
     /** How far the word CURSOR can be from DECLARE. */
     private static final int CURSOR_OPTIONS = 7;
@@ -67,6 +69,11 @@ final class SessionWords {
                         || second == PartitaLexer.QUOTED_NAME
                         || tokens.type(2) == PartitaLexer.DOT;
             case "SELECT" -> isSetConfig(tokens, word(tokens, 1).equals("PG_CATALOG") ? 3 : 1);
+            case "ALTER" ->
+                second == PartitaLexer.DATABASE
+                        && (tokens.type(2) == PartitaLexer.IF
+                                || (word(tokens, 3).matches("SET|RESET")
+                                        && !word(tokens, 4).equals("TABLESPACE")));
             case "LOCK" -> second != PartitaLexer.TABLES;
             case "DECLARE" ->
                 IntStream.rangeClosed(2, CURSOR_OPTIONS)

@@ -45,7 +45,7 @@ final class UnsupportedStatements {
                     "the only schema is public, and changes of schemas are not supported; the property tablePrefix keeps sets of tables apart"),
             new Refused(
                     "ALTER DATABASE .*",
-                    "changes of a database are not supported; give settings to the connection, and move tables with 'partita copy'"),
+                    "this change of a database is not supported; ALTER DATABASE name takes SET and RESET, and 'partita copy' moves tables"),
             new Refused(OBJECT + "TEXT SEARCH .*", "text search is not supported; use LIKE or a regular expression"),
             new Refused(
                     OBJECT + "POLICY .*|" + ALTER_TABLE + "(ENABLE|FORCE) ROW LEVEL .*",

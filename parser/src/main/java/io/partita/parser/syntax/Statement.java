@@ -732,6 +732,15 @@ public sealed interface Statement extends Node {
         }
     }
 
+    /**
+     * ALTER DATABASE with SET or RESET.
+     *
+     * @param database empty for IF EMPTY, which means that of the connection
+     * @param setting empty for RESET ALL
+     */
+    record AlterDatabase(Optional<String> database, Optional<SettingValue> setting, Position position)
+            implements Statement {}
+
     /** DROP DATABASE, which may end the sessions of that database first. */
     record DropDatabase(boolean ifExists, Identifier database, boolean forces, Position position)
             implements Statement {}

@@ -110,7 +110,7 @@ public final class GatewayEntrance implements Entrance, AutoCloseable {
         ConnectionUrl parsed = ConnectionUrl.parse(url, given);
         Properties all = new Properties();
         all.putAll(given);
-        try (StoreLease shared = SharedStores.OF_THIS_JVM.lease(parsed.target())) {
+        try (StoreLease shared = SharedStores.OF_THIS_JVM.lease(parsed.target(), parsed.settings())) {
             if (Databases.of(shared.items(), parsed.settings().prefix()).exists(database)) {
                 all.putIfAbsent(ConnectionProperty.DATABASE.propertyName(), database);
             }

@@ -35,10 +35,17 @@ public final class ServerEntrance implements Entrance {
 
     private final SessionHost host;
     private final ConnectionSettings settings;
+    private final Map<String, String> fallback;
     private final Scram scram = new Scram();
 
     /** @param settings as {@link #settings} gives them */
     public ServerEntrance(SessionHost host, ConnectionSettings settings) {
+        this(host, settings, Map.of());
+    }
+
+    /** @param fallback the values for a database that stores none */
+    public ServerEntrance(SessionHost host, ConnectionSettings settings, Map<String, String> fallback) {
+        this.fallback = Map.copyOf(fallback);
         this.host = host;
         this.settings = settings;
     }
@@ -83,7 +90,10 @@ public final class ServerEntrance implements Entrance {
             throw Entrance.full();
         }
         return new SignedIn(
-                DirectConnection.to(workspace, own),
+                DirectConnection.to(
+                        workspace,
+                        own,
+                        workspace.store().databaseSettings(own.prefix()).orElse(fallback)),
                 new SessionOrigin(
                         Objects.requireNonNullElse(user.name(), ""),
                         Objects.requireNonNullElse(user.name(), name),

@@ -13,6 +13,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.Setting;
 import io.partita.planner.model.session.SettingChange;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,9 @@ record SessionBinder(Binding binding) {
         if (statement instanceof Statement.SetSettings set) {
             return new BoundStatement.Planned(set(set));
         } else if (statement instanceof Statement.ShowSetting show
-                && !show.name().orElse("").startsWith(Setting.PROPERTY)) {
+                && show.name()
+                        .filter(name -> name.startsWith(Setting.PROPERTY) && inForce(name) == null)
+                        .isEmpty()) {
             String query = show.name()
                     .map(this::queryOf)
                     .orElse(
@@ -72,8 +75,20 @@ record SessionBinder(Binding binding) {
         }
     }
 
+    /** Returns null for any setting but these two, under which a plan is cached. */
+    private @Nullable String inForce(String name) {
+        return switch (name) {
+            case "edition", Setting.EDITION -> String.valueOf(binding.options().edition());
+            case "dialect", Setting.PROPERTY + "dialect" ->
+                binding.options().dialect().name().toLowerCase(Locale.ROOT);
+            default -> null;
+        };
+    }
+
     private String queryOf(String name) {
-        if (LISTINGS.containsKey(name)) {
+        if (inForce(name) != null) {
+            return "SELECT '" + inForce(name) + "' AS \"" + name + "\"";
+        } else if (LISTINGS.containsKey(name)) {
             return LISTINGS.get(name);
         } else if (!Setting.isOfProgram(name)
                 && Setting.listed().noneMatch(setting -> setting.name().equalsIgnoreCase(name))) {

@@ -1,5 +1,6 @@
 package io.partita.planner.dump;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.parser.script.ScriptReader;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -51,6 +53,15 @@ public record DatabaseDump<E extends Exception>(
         }
         script.write(
                 FIRST_LINE + "-- A dump of Partita. Load it into an empty database: partita sql DATABASE -f FILE\n");
+        Map<String, String> settings =
+                part.isWhole() ? catalog.databases().settings().values() : Map.of();
+        writeStatements(DatabaseSettings.NAMES.stream()
+                .filter(settings::containsKey)
+                .map(name -> "ALTER DATABASE IF EMPTY SET " + name + " = " + literal(settings.get(name)))
+                .toList());
+        // The connection that loads the script is older than those settings.
+        String edition = settings.get(DatabaseSettings.EDITION);
+        writeStatements(edition == null ? List.of() : List.of("SET edition = " + literal(edition)));
         writeStatements(schema.beforeRows());
         if (hasRows) {
             writeRows(schema.tables());
@@ -67,6 +78,7 @@ public record DatabaseDump<E extends Exception>(
                     "\n-- All rows are loaded. If a statement below fails, remove the cause and run the script from that statement on.\n");
         }
         writeStatements(schema.afterRows());
+        writeStatements(edition == null ? List.of() : List.of("RESET edition"));
         script.write("\n-- End of the dump.\n");
         script.flush();
         List<String> warnings = new ArrayList<>(schema.warnings());
@@ -75,6 +87,10 @@ public record DatabaseDump<E extends Exception>(
                     "this database has no snapshots, so the dump is of one moment only if no client has written meanwhile");
         }
         return warnings;
+    }
+
+    private static String literal(String value) {
+        return value.matches("\\d+") ? value : "'" + value.replace("'", "''") + "'";
     }
 
     /** The catalog shows no views or types to a user who may not read them. This query fails instead. */

@@ -1,6 +1,7 @@
 package io.partita.session.wire;
 
 import io.partita.engine.api.session.SessionFrame;
+import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -60,6 +61,15 @@ public final class Messages {
      * @throws QueryException LIMIT_EXCEEDED if no server takes it, and NOT_SUPPORTED if it needs a later revision
      */
     public SessionFrame of(SessionRequest request) {
+        PreparedQuery.Source source = request instanceof SessionRequest.Execute execute
+                ? execute.source()
+                : request instanceof SessionRequest.Explain explain ? explain.source() : null;
+        if (source != null && source.options().edition() > protocol.newestEdition()) {
+            throw new QueryException(
+                    QueryErrorCode.NOT_SUPPORTED,
+                    "the server of this session has no edition "
+                            + source.options().edition() + "; upgrade all nodes");
+        }
         byte[] body = protocol.requests.write(request, ofRequests);
         if (body.length > SessionFrame.MAX_REQUEST_BYTES) {
             throw new QueryException(

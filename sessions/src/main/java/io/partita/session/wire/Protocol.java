@@ -1,5 +1,6 @@
 package io.partita.session.wire;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
@@ -23,8 +24,10 @@ public final class Protocol {
     final RecordCodec<Reply> replies;
     final RecordCodec<Execution.Progress> reports;
     private final String name;
+    private final int revision;
 
     private Protocol(int revision) {
+        this.revision = revision;
         name = revision == Revisions.FIRST ? FIRST_NAME : "partita-session/" + revision;
         requests = new RecordCodec<>(
                 Revisions.LAYOUT,
@@ -52,6 +55,12 @@ public final class Protocol {
 
     public static Optional<Protocol> named(String name) {
         return NEWEST_FIRST.stream().filter(each -> each.name.equals(name)).findFirst();
+    }
+
+    int newestEdition() {
+        return revision < Revisions.THIRD_EDITION
+                ? DatabaseSettings.OF_OLDER_SERVER.newestEdition()
+                : DatabaseSettings.NEWEST_EDITION;
     }
 
     boolean isFirst() {

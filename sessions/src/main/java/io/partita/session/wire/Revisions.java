@@ -32,6 +32,9 @@ final class Revisions {
     /** The revision of release 0.4.0, which was the first with sessions. */
     static final int FIRST = 2;
 
+    /** The first revision whose servers have edition 3. Earlier ones would take it for edition 2. */
+    static final int THIRD_EDITION = 4;
+
     static final Layout LAYOUT = Layout.from(FIRST)
             .with(SessionRequest.class, "Close Commit Discard Execute Explain Fetch Restore Save")
             .with(SessionRequest.Close.class, "result")
@@ -140,7 +143,8 @@ final class Revisions {
             .adding(3, Payload.class, "Outline", null)
             .with(Payload.Outline.class, "catalog")
             .adding(3, Failure.class, "constraint", null)
-            .with(BrokenConstraint.class, "name table parts duplicate");
+            .with(BrokenConstraint.class, "name table parts duplicate")
+            .reaching(THIRD_EDITION);
 
     private Revisions() {}
 }

@@ -5,10 +5,12 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
 import io.partita.shell.backup.DatabaseRestore;
 import io.partita.shell.backup.RestoredConstraints;
+import io.partita.shell.backup.RestoredSettings;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.transfer.SqlName;
 import java.sql.Connection;
@@ -22,6 +24,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -89,14 +92,17 @@ final class RestoreCommand implements Callable<Integer> {
             ArchivedDatabase.Contents contents = backup == null
                     ? database.at(Objects.requireNonNullElse(at, Instant.MAX))
                     : database.inBackup(backup);
-            List<Restorable> tables = chosen(contents);
-            source.changing(
-                    true,
-                    (connection, store) -> new DatabaseRestore(store, Progress.onErrors("restoring"))
-                            .run(
-                                    tables,
-                                    contents.tables(),
-                                    () -> new RestoredConstraints(source.address(), source::print).build(tables)));
+            List<Restorable> chosen = chosen(contents);
+            List<Restorable> tables = chosen.stream()
+                    .filter(each -> !each.name().equals(SystemTable.DATABASE_MARK))
+                    .toList();
+            source.changing(true, (connection, store) -> {
+                RestoredSettings settings = new RestoredSettings(store, source::print);
+                new DatabaseRestore(store, Progress.onErrors("restoring")).run(tables, contents.tables(), () -> {
+                    settings.takeFrom(chosen);
+                    new RestoredConstraints(source.address(), source::print).build(tables);
+                });
+            });
             tables.forEach(
                     each -> source.print(each.name() + ": as at " + each.time().truncatedTo(ChronoUnit.MILLIS)
                             + (each.backup() == null
@@ -130,12 +136,17 @@ final class RestoreCommand implements Callable<Integer> {
                             "The archive has no table " + table + " there; see partita backup list --archive"));
             return List.of(new Restorable(Objects.requireNonNullElse(target, table), found.items(), found.backup()));
         }
-        String missing = String.join(", ", contents.missing());
+        List<String> absent = new ArrayList<>(contents.missing());
+        if (absent.remove(SystemTable.DATABASE_MARK)) {
+            source.print(
+                    "The archive has only backups of single tables, without the edition of their database; ALTER DATABASE sets it.");
+        }
+        String missing = String.join(", ", absent);
         if (!missing.isEmpty() && !skipsMissing) {
             throw StoreException.validation("The archive has neither a history nor a backup of " + missing
                     + "; add --skip-missing to restore the other tables");
         }
-        contents.missing().forEach(name -> source.print(name + ": not in the archive"));
+        absent.forEach(name -> source.print(name + ": not in the archive"));
         return contents.tables();
     }
 

@@ -5,7 +5,6 @@ import io.partita.shell.encoding.EncodingConverter;
 import io.partita.shell.encoding.FileName;
 import io.partita.shell.encoding.ScriptText;
 import io.partita.shell.encoding.UnreadableFileException;
-import io.partita.shell.session.CatalogNames;
 import io.partita.shell.session.DatabaseAddress;
 import io.partita.shell.session.DisplaySettings;
 import io.partita.shell.session.DisplaySettings.Format;
@@ -159,12 +158,20 @@ final class SqlCommand implements Callable<Integer> {
         return url == null ? argument : url;
     }
 
-    private int runScripts(Connection connection) throws IOException {
+    private int runScripts(Connection connection) throws IOException, SQLException {
         PrintWriter output = specification.commandLine().getOut();
         PrintWriter errors = specification.commandLine().getErr();
         Session session = new Session(connection, configured(DisplaySettings.plain()), output, errors);
         session.setContinuing(script.continuing);
         session.setEncoding(script.encoding);
+        try {
+            return runScripts(session, output, errors);
+        } finally {
+            session.connection().close();
+        }
+    }
+
+    private int runScripts(Session session, PrintWriter output, PrintWriter errors) throws IOException {
         boolean good = true;
         for (String statement : script.statements) {
             if (good || script.continuing) {
@@ -179,7 +186,7 @@ final class SqlCommand implements Callable<Integer> {
             }
         }
         session.closeOutput();
-        if (rollBack(connection)) {
+        if (rollBack(session.connection())) {
             errors.println("WARNING: the script ended without COMMIT, so its transaction was rolled back");
         }
         output.flush();
@@ -211,7 +218,7 @@ final class SqlCommand implements Callable<Integer> {
                 : ScriptText.open(FileName.existing(file), script.encoding);
     }
 
-    private int converse(Connection connection, DatabaseAddress address) throws IOException {
+    private int converse(Connection connection, DatabaseAddress address) throws IOException, SQLException {
         try (Terminal terminal = TerminalBuilder.builder()
                 .system(true)
                 .encoding(terminalEncoding())
@@ -221,9 +228,12 @@ final class SqlCommand implements Callable<Integer> {
             DisplaySettings settings = configured(new DisplaySettings(terminal::getColumns, styled));
             settings.setMostRows(ROWS_AT_TERMINAL);
             Session session = new Session(connection, settings, terminal.writer(), terminal.writer());
-            new Console(terminal, session, new CatalogNames(connection), historyFile())
-                    .run(address, ShellVersion.number());
-            session.closeOutput();
+            try {
+                new Console(terminal, session, session.names(), historyFile()).run(address, ShellVersion.number());
+                session.closeOutput();
+            } finally {
+                session.connection().close();
+            }
         }
         return ExitCode.OK;
     }

@@ -59,12 +59,12 @@ final class PageRoutes {
                             database.nestsComments()));
                 case "rights" -> reply.json(rights(query.get("table")));
                 case "metadata" -> reply.json(metadata(query));
-                case "session" ->
-                    reply.json(Map.of(
-                            "isInTransaction",
-                            sessions.get(required(query, "session"))
-                                    .unwrap(PartitaConnection.class)
-                                    .isInTransaction()));
+                case "session" -> reply.json(state(sessions.get(required(query, "session"))));
+                case "defaults" -> {
+                    try (Connection connection = database.connect()) {
+                        reply.json(state(connection));
+                    }
+                }
                 case "preview" -> reply.json(preview(query, exchange.getRequestBody()));
                 case "more" -> reply.json(page(task, query));
                 case "progress" ->
@@ -133,6 +133,19 @@ final class PageRoutes {
         } else if (statement != null) {
             statement.cancel();
         }
+    }
+
+    private static Map<String, Object> state(Connection connection) throws SQLException {
+        PartitaConnection own = connection.unwrap(PartitaConnection.class);
+        return Map.of(
+                "isInTransaction",
+                own.isInTransaction(),
+                "edition",
+                own.getProperty(ConnectionProperty.EDITION),
+                "dialect",
+                own.getProperty(ConnectionProperty.DIALECT),
+                "nestsComments",
+                own.nestsComments());
     }
 
     /**

@@ -215,6 +215,11 @@ public abstract class ForwardingStore implements ItemStore {
     }
 
     @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return delegate.databaseSettings(tablePrefix);
+    }
+
+    @Override
     public List<Item> visibleViews(String table) {
         return delegate.visibleViews(table);
     }

@@ -284,6 +284,11 @@ public interface ItemStore extends AutoCloseable {
         return CallerRights.UNKNOWN;
     }
 
+    /** The settings of the database whose tables have a prefix. Every caller may know them, and they cost no capacity. */
+    default DatabaseSettings databaseSettings(String tablePrefix) {
+        return DatabaseSettings.OF_OTHER_STORE;
+    }
+
     /** Those items of a table of views that a Partita server shows to a caller who may not scan it. */
     default List<Item> visibleViews(String table) {
         return List.of();

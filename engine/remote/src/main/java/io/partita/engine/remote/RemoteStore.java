@@ -2,6 +2,7 @@ package io.partita.engine.remote;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
@@ -245,6 +246,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public Streams streams() {
         return streams;
+    }
+
+    @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return tables.databaseSettings(tablePrefix);
     }
 
     @Override

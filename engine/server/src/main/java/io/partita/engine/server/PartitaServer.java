@@ -26,6 +26,7 @@ import io.partita.engine.server.session.SessionEntrance;
 import io.partita.engine.server.session.SurveySessions;
 import io.partita.engine.server.statement.StatementOperations;
 import io.partita.engine.server.stream.StreamOperations;
+import io.partita.engine.server.table.DescribeDatabase;
 import io.partita.engine.server.table.DescribeRights;
 import io.partita.engine.server.table.DescribeStatistics;
 import io.partita.engine.server.table.DescribeViews;
@@ -147,6 +148,7 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ScalingOperations.own(store, resources));
         own.add(new DescribeRights(store, resources));
         own.add(new DescribeViews(store, resources));
+        own.add(new DescribeDatabase(store));
         own.add(new DescribeStatistics(store, resources));
         own.add(new SurveySessions(store, resources, activity));
         operations.addAll(MissingOperation.ofDynamoDb());

@@ -1,5 +1,6 @@
 package io.partita.planner.bind.definition;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.scope.Databases;
 import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.Statement;
@@ -7,11 +8,17 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.SessionZones;
+import io.partita.planner.model.session.Setting;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Binds CREATE DATABASE. */
+/** Binds CREATE DATABASE and ALTER DATABASE. */
 final class DatabaseBinder {
     /** For each option, the values that ask for what every database is. */
     private static final Map<String, String> GIVEN = Map.of(
@@ -39,6 +46,51 @@ final class DatabaseBinder {
         }
         create.options().forEach(option -> check(option, binding));
         return new Plan.CreatingDatabase(name, create.ifNotExists());
+    }
+
+    static Plan alter(Statement.AlterDatabase alter, Binding binding) {
+        List<String> names = alter.setting()
+                .map(setting -> List.of(property(setting.name(), alter)))
+                .orElse(DatabaseSettings.NAMES);
+        return new Plan.AlteringDatabase(
+                alter.database().orElseGet(() -> binding.catalog().databases().current()),
+                alter.database().isEmpty(),
+                names,
+                alter.setting()
+                        .flatMap(Statement.SettingValue::value)
+                        .map(value -> checked(names.get(0), value, binding))
+                        .orElse(null));
+    }
+
+    private static String property(String setting, Statement.AlterDatabase alter) {
+        String plain = setting.replace("_", "");
+        return DatabaseSettings.NAMES.stream()
+                .filter(name -> plain.equalsIgnoreCase(name) || plain.equalsIgnoreCase(Setting.PROPERTY + name))
+                .findFirst()
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.NOT_SUPPORTED,
+                        "a database stores only edition, dialect and timezone; give " + setting + " to each connection",
+                        alter.position()));
+    }
+
+    private static String checked(String property, String value, Binding binding) {
+        if (property.equals(DatabaseSettings.TIME_ZONE)) {
+            return SessionZones.read(value, binding.options(), binding.warnings()::add)
+                    .getId();
+        }
+        List<String> choices = property.equals(DatabaseSettings.EDITION)
+                ? IntStream.rangeClosed(1, DatabaseSettings.NEWEST_EDITION)
+                        .mapToObj(String::valueOf)
+                        .toList()
+                : Stream.of(SessionOptions.Dialect.values())
+                        .map(dialect -> dialect.name().toLowerCase(Locale.ROOT))
+                        .toList();
+        return choices.stream()
+                .filter(value.strip()::equalsIgnoreCase)
+                .findFirst()
+                .orElseThrow(() -> new QueryException(
+                        QueryErrorCode.INVALID_VALUE,
+                        "there is no " + property + " '" + value + "'; use " + String.join(" or ", choices)));
     }
 
     private static void check(Statement.Option option, Binding binding) {

@@ -84,6 +84,8 @@ public final class DefinitionBinder {
             return new Plan.InOrder(List.of());
         } else if (statement instanceof Statement.CreateDatabase create) {
             return DatabaseBinder.create(create, binding);
+        } else if (statement instanceof Statement.AlterDatabase alter) {
+            return DatabaseBinder.alter(alter, binding);
         } else if (statement instanceof Statement.DropDatabase drop) {
             return new Plan.DroppingDatabase(drop.database().folded().text(), drop.ifExists(), drop.forces());
         } else if (statement instanceof Statement.OfTypes ofTypes) {

@@ -146,6 +146,18 @@ public sealed interface Plan {
 
     record CreatingDatabase(String name, boolean ifNotExists) implements OfDatabase {}
 
+    /**
+     * ALTER DATABASE.
+     *
+     * @param ifEmpty whether a database that has tables, or cannot be changed, only causes a warning
+     * @param value null to reset the settings
+     */
+    record AlteringDatabase(
+            String name,
+            boolean ifEmpty,
+            List<String> settings,
+            @Nullable String value) implements OfDatabase {}
+
     /** DROP DATABASE. If it forces, it ends the sessions of that database first. */
     record DroppingDatabase(String name, boolean ifExists, boolean forces) implements OfDatabase {}
 

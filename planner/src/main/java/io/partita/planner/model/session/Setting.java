@@ -34,6 +34,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
     /** Begins the name of a connection property. */
     public static final String PROPERTY = "partita.";
 
+    public static final String EDITION = PROPERTY + "edition";
+
     private static final int MOST_VALUES = 200;
     private static final String DATE_STYLE = "DateStyle";
     private static final String ANY = ".{0,1000}";
@@ -183,7 +185,9 @@ public record Setting(String name, Effect effect, String initial, String descrip
 
     /** Finds the setting of a name in lower case. Only the driver knows which properties exist. */
     public static Optional<Setting> named(String name) {
-        if (name.startsWith(PROPERTY)) {
+        if (name.equals(EDITION) || name.equals("edition")) {
+            return Optional.of(of(EDITION, Effect.OF_CONNECTION, "", ""));
+        } else if (name.startsWith(PROPERTY)) {
             return Optional.of(of(name.replace("_", ""), Effect.OF_PORT, "", ""));
         }
         if (isOfProgram(name)) {

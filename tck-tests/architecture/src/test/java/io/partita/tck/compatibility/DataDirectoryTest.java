@@ -15,6 +15,8 @@ import io.partita.engine.regions.message.Peers;
 import io.partita.engine.server.PartitaServer;
 import io.partita.engine.server.ServerOptions;
 import io.partita.engine.server.protocol.Authentication;
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.Level;
 import java.net.InetAddress;
@@ -122,6 +124,18 @@ class DataDirectoryTest {
                 ResultSet rows = statement.executeQuery("SHOW STATISTICS bits")) {
             assertThat(rows.next()).isTrue();
             assertThat(rows.getInt("rows")).isEqualTo(2_001);
+        }
+    }
+
+    @Test
+    void withSettings() throws Exception {
+        Released.unpack("settings.tgz", directory);
+        try (Connection connection =
+                DriverManager.getConnection("jdbc:partita:file:" + directory.resolve("settings"))) {
+            PartitaConnection own = connection.unwrap(PartitaConnection.class);
+            assertThat(own.getProperty(ConnectionProperty.EDITION)).isEqualTo("3");
+            assertThat(own.getProperty(ConnectionProperty.DIALECT)).isEqualTo("postgresql");
+            assertThat(own.getProperty(ConnectionProperty.TIME_ZONE)).isEqualTo("Asia/Tokyo");
         }
     }
 

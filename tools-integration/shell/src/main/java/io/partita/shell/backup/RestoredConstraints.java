@@ -41,7 +41,7 @@ public record RestoredConstraints(DatabaseAddress address, Consumer<String> repo
     private void check(String table, String ofSource) {
         String prefix = table.startsWith(ofSource) ? ofSource : "";
         // The last value in a URL counts.
-        String url = address.url() + (address.url().contains("?") ? "&" : "?") + "tablePrefix=" + prefix;
+        String url = address.url() + (address.url().contains("?") ? "&" : "?") + "dialect=sql&tablePrefix=" + prefix;
         try (Connection connection = new DatabaseAddress(url, address.properties()).connect();
                 Statement statement = connection.createStatement();
                 ResultSet violations =

@@ -1,5 +1,6 @@
 package io.partita.shell.cluster;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.node.StoppedNode;
@@ -69,6 +70,9 @@ public final class DemoCommand implements Callable<Integer> {
                     "The port of the first node for PostgreSQL's clients; the other nodes take the next ones. Default: none.")
     private @Nullable Integer postgresqlPort;
 
+    @Option(names = "--edition", paramLabel = "N", description = "The edition of SQL, as for a node. Choose 3.")
+    private @Nullable Integer edition;
+
     @Option(
             names = "--throttle",
             description = "Limit requests to the capacity of their tables, as Amazon DynamoDB does.")
@@ -91,6 +95,9 @@ public final class DemoCommand implements Callable<Integer> {
                     specification.commandLine(), "--port must be from 1 to " + (65_535 - NODES.size()));
         } else if (regions < 1 || regions > REGIONS.size()) {
             throw new ParameterException(specification.commandLine(), "--regions must be from 1 to " + REGIONS.size());
+        } else if (edition != null && (edition < 1 || edition > DatabaseSettings.NEWEST_EDITION)) {
+            throw new ParameterException(
+                    specification.commandLine(), "--edition must be from 1 to " + DatabaseSettings.NEWEST_EDITION);
         } else if (postgresqlPort != null && (postgresqlPort < 1 || postgresqlPort > 65_535 - REGIONS.size())) {
             throw new ParameterException(
                     specification.commandLine(), "--pg-port must be from 1 to " + (65_535 - REGIONS.size()));
@@ -158,7 +165,10 @@ public final class DemoCommand implements Callable<Integer> {
         DemoPorts.keep(directory, internal);
         List<String> addresses = nodes.stream().map(DemoNode::answering).toList();
         say(output, "");
-        say(output, "JDBC:  jdbc:partita://" + String.join(",", addresses));
+        say(
+                output,
+                "JDBC:  jdbc:partita://" + String.join(",", addresses)
+                        + (edition == null ? "" : "?edition=" + edition));
         say(output, "SQL:   partita sql jdbc:partita://" + String.join(",", addresses));
         say(
                 output,
@@ -202,6 +212,9 @@ public final class DemoCommand implements Callable<Integer> {
     /** The options of a node that follow from those of this command. */
     private List<String> options(DemoNode node) {
         List<String> options = new ArrayList<>(throttle ? List.of("--throttle") : List.of());
+        if (edition != null) {
+            options.add("--edition=" + edition);
+        }
         if (postgresqlPort != null) {
             options.addAll(List.of("--pg-port=" + (postgresqlPort + nodes.indexOf(node)), "--pg-allow-loosening"));
         }

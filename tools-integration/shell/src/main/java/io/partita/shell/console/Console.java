@@ -70,6 +70,7 @@ public final class Console {
     /** Greets, and runs until the person leaves. */
     public void run(DatabaseAddress address, String version) throws IOException {
         terminal.writer().println("Partita " + version + ", " + address);
+        terminal.writer().println(session.description());
         terminal.writer().println("\\? for help, \\q to leave; statements end with ;");
         while (!session.hasEnded()) {
             try {

@@ -1,6 +1,6 @@
 package io.partita.shell.options;
 
-import java.nio.file.Files;
+import io.partita.jdbc.open.StoreTarget;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,8 @@ public final class CreationNotice {
         this.created = directory == null || hasDatabase(directory) ? null : directory;
     }
 
-    /** A store and a node each mark their directory with a file that has the version of its format. */
     public static boolean hasDatabase(Path directory) {
-        return Files.exists(directory.resolve("FORMAT")) || Files.exists(directory.resolve("NODE"));
+        return new StoreTarget.Directory(directory).hasDatabase();
     }
 
     /** Passes on the notice if the database, which is now open, is new. */

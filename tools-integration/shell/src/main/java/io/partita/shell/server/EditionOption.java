@@ -1,18 +1,19 @@
 package io.partita.shell.server;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.jdbc.open.ConnectionProperty;
 import java.sql.SQLException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The edition with which the sessions of PostgreSQL's clients begin. */
+/** The edition of a new database, and of PostgreSQL's clients. */
 final class EditionOption {
     @Option(
             names = "--edition",
             paramLabel = "N",
             description =
-                    "The edition of SQL for PostgreSQL's clients, 1, 2 or 3. Choose 3 for new programs. Default: 1")
+                    "The edition of SQL for PostgreSQL's clients, 1, 2 or 3. Choose 3: a new database stores it for all clients. Default: that of the database, or 1")
     private @Nullable String edition;
 
     /** Adds the edition to the properties of the sessions, and returns what is wrong with it, or null. */
@@ -30,5 +31,18 @@ final class EditionOption {
         } catch (SQLException wrong) {
             return "--edition: " + wrong.getMessage();
         }
+    }
+
+    /** The checked value, or null if the option is absent. */
+    @Nullable
+    String value() {
+        return edition == null ? null : edition.strip();
+    }
+
+    /** What a new database stores. */
+    Map<String, String> ofNewDatabase() {
+        return edition == null
+                ? Map.of()
+                : DatabaseSettings.ofNew(Integer.parseInt(edition.strip()), ConnectionProperty.DIALECT.defaultValue());
     }
 }

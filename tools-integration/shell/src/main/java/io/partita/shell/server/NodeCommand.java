@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -310,6 +311,12 @@ public final class NodeCommand extends EngineCommand {
         new NodeMetrics(started, metrics()).register();
         started.refusal().onEnd(() -> stopBecause(started.refusal().get()));
         return started.store();
+    }
+
+    /** A new node may join an old cluster, and a founder may restart before the cluster has formed. So a cluster is new until its first table. */
+    @Override
+    boolean isNewDatabase(boolean isNewPlace) {
+        return Objects.requireNonNull(process).catalog().version() == 0;
     }
 
     private SplitPolicy splits() {

@@ -58,7 +58,8 @@ final class PostgresqlOptions {
         if (port == null && (!properties.isEmpty() || allowsLoosening || unitsPerHour != 0)) {
             return "the other options that begin with --pg- need --pg-port";
         }
-        String wrongEdition = edition.addTo(properties);
+        Map<String, String> withEdition = new LinkedHashMap<>(properties);
+        String wrongEdition = edition.addTo(withEdition);
         if (port == null || wrongEdition != null) {
             return wrongEdition;
         } else if (port < 0 || port > 65_535) {
@@ -69,11 +70,16 @@ final class PostgresqlOptions {
             return "--pg-read-units-per-hour takes a number from 0";
         }
         try {
-            settings = ServerEntrance.settings(properties);
+            // An edition that a database can store must not hide a later ALTER DATABASE.
+            settings = ServerEntrance.settings(edition.ofNewDatabase().isEmpty() ? withEdition : properties);
             return null;
         } catch (SQLException wrong) {
             return "--pg-property: " + wrong.getMessage();
         }
+    }
+
+    EditionOption edition() {
+        return edition;
     }
 
     /** Opens the port beside that of a server. Returns null if none was asked for. */
@@ -85,7 +91,8 @@ final class PostgresqlOptions {
                 : PostgresqlListener.open(
                         new InetSocketAddress(options.address().getAddress(), port),
                         new PostgresqlListener.Options(
-                                new ServerEntrance(Objects.requireNonNull(server.sessions()), settings),
+                                new ServerEntrance(
+                                        Objects.requireNonNull(server.sessions()), settings, edition.ofNewDatabase()),
                                 new CostRules(allowsLoosening, unitsPerHour, "--pg-", System::nanoTime),
                                 certificates == null ? null : certificates::secure,
                                 ListenerLimits.DEFAULT));

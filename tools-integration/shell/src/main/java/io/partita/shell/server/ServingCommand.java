@@ -130,6 +130,12 @@ abstract class ServingCommand implements Callable<Integer> {
         return List.of();
     }
 
+    /** The edition for the URL that the greeting shows, or null for none. */
+    @Nullable
+    String edition(ItemStore store) {
+        return null;
+    }
+
     /** Has something closed when the process stops, after all that is opened later. */
     final <T extends AutoCloseable> T closeAtStop(T part) {
         opened.push(part);
@@ -231,6 +237,7 @@ abstract class ServingCommand implements Callable<Integer> {
             LOG.log(Level.INFO, text);
         } else {
             specification.commandLine().getErr().println(ControlCharacters.escapedLines("partita: " + text));
+            specification.commandLine().getErr().flush();
         }
     }
 
@@ -256,7 +263,7 @@ abstract class ServingCommand implements Callable<Integer> {
         opened.push(started);
         List<String> beside = openBeside(started, options.build());
         server = started;
-        greet(output, started.address(), firstUser);
+        greet(output, started.address(), firstUser, edition(store));
         beside.forEach(output::println);
         if (!host.isLoopbackAddress() && !certificates.areGiven()) {
             LOG.log(
@@ -340,7 +347,7 @@ abstract class ServingCommand implements Callable<Integer> {
         return new SignedAuthentication(identities, InstantSource.system(), region);
     }
 
-    private void greet(PrintWriter output, InetSocketAddress address, FirstUser firstUser) {
+    private void greet(PrintWriter output, InetSocketAddress address, FirstUser firstUser, @Nullable String edition) {
         String shown = address.getAddress().isAnyLocalAddress() ? "localhost" : host.getHostAddress();
         String hostAndPort = (shown.contains(":") ? "[" + shown + "]" : shown) + ":" + address.getPort();
         String url = (certificates.areGiven() ? "https://" : "http://") + hostAndPort;
@@ -354,7 +361,9 @@ abstract class ServingCommand implements Callable<Integer> {
         }
         output.println("Try: aws dynamodb list-tables --endpoint-url " + url + " --region " + region
                 + (users.isWithoutAuthentication() ? " --no-sign-request" : ""));
-        output.println("JDBC: jdbc:partita://" + hostAndPort + (certificates.areGiven() ? "?tls=true" : ""));
+        String properties =
+                (certificates.areGiven() ? "&tls=true" : "") + (edition == null ? "" : "&edition=" + edition);
+        output.println("JDBC: jdbc:partita://" + hostAndPort + properties.replaceFirst("&", "?"));
     }
 
     private synchronized void closeAll() {

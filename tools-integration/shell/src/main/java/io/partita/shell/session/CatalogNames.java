@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The names of tables and columns, kept until {@link #forget}. For one thread. */
 public final class CatalogNames {
-    private final Connection connection;
+    private Connection connection;
     private final Map<String, List<String>> columns = new HashMap<>();
     private @Nullable List<String> tables;
 
@@ -70,5 +70,10 @@ public final class CatalogNames {
             return List.of(); // completion is a convenience: without names it offers keywords
         }
         return found.stream().distinct().toList();
+    }
+
+    void use(Connection other) {
+        connection = other;
+        forget();
     }
 }

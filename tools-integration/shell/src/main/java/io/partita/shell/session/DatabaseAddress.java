@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -80,13 +79,8 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
 
     /** The store below the connections to this address. The caller closes the lease. */
     public StoreLease lease() throws SQLException {
-        return SharedStores.OF_THIS_JVM.lease(ConnectionUrl.parse(url, values()).target());
-    }
-
-    /** Whether its connections have the dialect partiql. */
-    public boolean isPartiql() throws SQLException {
-        return Arrays.stream(DriverManager.getDriver(url).getPropertyInfo(url, values()))
-                .anyMatch(property -> property.name.equals("dialect") && "partiql".equalsIgnoreCase(property.value));
+        ConnectionUrl parsed = ConnectionUrl.parse(url, values());
+        return SharedStores.OF_THIS_JVM.lease(parsed.target(), parsed.settings());
     }
 
     private Properties values() {

@@ -31,7 +31,9 @@ final class ScriptDialect {
         try {
             return statements.run();
         } finally {
-            properties.setProperty(ConnectionProperty.DIALECT, before);
+            if (!connection.isClosed()) {
+                properties.setProperty(ConnectionProperty.DIALECT, before);
+            }
         }
     }
 

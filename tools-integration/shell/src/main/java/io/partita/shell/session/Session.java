@@ -1,7 +1,9 @@
 package io.partita.shell.session;
 
+import io.partita.jdbc.DirectConnection;
 import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.error.Printable;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.parser.script.NestedComments;
 import io.partita.parser.script.ScriptReader;
 import io.partita.shell.encoding.DeclaredEncoding;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private static final int DEEPEST_INCLUDE = 16;
 
-    private final Connection connection;
+    private Connection connection;
     private final DisplaySettings settings;
     private final PrintWriter output;
     private final PrintWriter errors;
@@ -53,7 +55,7 @@ public final class Session {
     private boolean ended;
 
     /**
-     * @param connection stays the caller's to close
+     * @param connection is closed if {@code \c} replaces it. The caller closes the last {@link #connection}
      * @param errors errors and warnings; may be the output too
      */
     public Session(Connection connection, DisplaySettings settings, PrintWriter output, PrintWriter errors) {
@@ -63,6 +65,27 @@ public final class Session {
         this.errors = errors;
         this.runner = new StatementRunner(connection, settings, output, errors, System::nanoTime);
         this.names = new CatalogNames(connection);
+    }
+
+    public Connection connection() {
+        return connection;
+    }
+
+    /** The names in the present database. */
+    public CatalogNames names() {
+        return names;
+    }
+
+    /** Names the database, and the edition and dialect in force. */
+    public String description() {
+        try {
+            PartitaConnection own = connection.unwrap(PartitaConnection.class);
+            return "database " + own.getProperty(ConnectionProperty.DATABASE) + ", edition "
+                    + own.getProperty(ConnectionProperty.EDITION) + ", dialect "
+                    + own.getProperty(ConnectionProperty.DIALECT);
+        } catch (SQLException closed) {
+            return String.valueOf(closed.getMessage());
+        }
     }
 
     /** Whether a script goes on behind a statement that failed. */
@@ -227,9 +250,12 @@ public final class Session {
             case INDEXES -> {
                 return runner.run(argument.isEmpty() ? "SHOW INDEXES" : "SHOW INDEXES ON " + argument, place);
             }
-            case SEQUENCES -> {
+            case CONNECT -> {
+                return connect(argument, place);
+            }
+            case SEQUENCES, DATABASES -> {
                 return argument.isEmpty()
-                        ? runner.run("SHOW SEQUENCES", place)
+                        ? runner.run("SHOW " + command.name(), place)
                         : complain(place + command.word() + " takes no argument");
             }
             case FUNCTIONS -> {
@@ -252,6 +278,37 @@ public final class Session {
             }
         }
         return true;
+    }
+
+    private boolean connect(String argument, String place) {
+        String refusal = argument.isEmpty() ? null : change(argument.replaceFirst("^(['\"])(.+)\\1$", "$2"));
+        if (refusal != null) {
+            // The rest of a script is meant for the other database, so it must not run in this one.
+            ended = followingData != null && continuing;
+            return complain(place + refusal);
+        } else if (argument.isEmpty() || settings.isForPeople()) {
+            output.println(description());
+        }
+        return true;
+    }
+
+    /** Returns why the session stays in its database, or null. */
+    private @Nullable String change(String database) {
+        if (database.matches(".*[\\s/:].*")) {
+            return "\\c takes only the name of a database, which \\l lists; another server or user needs another shell";
+        } else if (isInTransaction()) {
+            return "\\c would lose the open transaction; COMMIT or ROLLBACK first";
+        }
+        try {
+            Connection before = connection;
+            connection = DirectConnection.beside(before, database);
+            runner.use(connection);
+            names.use(connection);
+            before.close();
+            return null;
+        } catch (SQLException refused) {
+            return "ERROR " + refused.getSQLState() + ": " + refused.getMessage();
+        }
     }
 
     private boolean syntax(String subject, String place) {

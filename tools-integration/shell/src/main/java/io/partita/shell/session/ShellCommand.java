@@ -14,6 +14,8 @@ public enum ShellCommand {
     INDEXES("\\di", "[TABLE]", "the indexes, or those of one table"),
     SEQUENCES("\\ds", "", "the sequences"),
     FUNCTIONS("\\df", "[NAME]", "the functions, or those whose names begin so"),
+    DATABASES("\\l", "", "the databases"),
+    CONNECT("\\c", "[DATABASE]", "change the database, or show it with its edition"),
     EXPANDED("\\x", "[on|off]", "each column on its own line, uncut"),
     FORMAT("\\format", "table|csv|json", "the format of rows"),
     MOST_ROWS("\\maxrows", "NUMBER|off", "how many rows of a long result a table shows"),
@@ -41,6 +43,8 @@ public enum ShellCommand {
     public static Optional<ShellCommand> of(String word) {
         String usual = switch (word) {
             case "\\help" -> SYNTAX.word;
+            case "\\list", "\\l+", "\\list+" -> DATABASES.word;
+            case "\\connect", "\\conninfo" -> CONNECT.word;
             case "\\edit" -> EDIT.word;
             case "\\out" -> OUTPUT.word;
             case "\\quit", "\\exit" -> QUIT.word;
@@ -57,8 +61,7 @@ public enum ShellCommand {
     static String adviceFor(String word) {
         return switch (word.replace("+", "")) {
             case "\\restrict", "\\unrestrict" -> ", which pg_dump writes for psql; leave it out";
-            case "\\l", "\\list", "\\c", "\\connect", "\\conninfo" ->
-                "; a shell has one database, which its command line names: partita sql DATABASE";
+            case ".databases" -> "; \\l lists the databases";
             case "\\dn" -> "; there are no schemas, and \\dt lists all tables";
             case "\\du", "\\dg", "\\dp" -> "; partita user list shows the users of a server and their policies";
             case ".tables" -> "; \\dt lists the tables";

@@ -32,7 +32,7 @@ final class StatementRunner {
     /** A query that waits for changes. A mistaken match only makes the columns of a table narrower. */
     private static final Pattern FOLLOWING = Pattern.compile("(?i)\\bFOLLOW\\b");
 
-    private final Connection connection;
+    private Connection connection;
     private final DisplaySettings settings;
     private final PrintWriter output;
     private final PrintWriter errors;
@@ -252,5 +252,9 @@ final class StatementRunner {
         output.flush();
         errors.println(settings.styled() ? Style.red(text) : text);
         errors.flush();
+    }
+
+    void use(Connection other) {
+        connection = other;
     }
 }

@@ -1,5 +1,6 @@
 package io.partita.shell.transfer;
 
+import io.partita.jdbc.PartitaConnection;
 import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.progress.Progress;
 import io.partita.shell.session.DatabaseAddress;
@@ -85,7 +86,12 @@ public final class Importer {
     /** The dialect partiql stores text unchanged, so it needs no quotes. */
     private JsonColumns jsonColumns() throws SQLException {
         try (Connection connection = address.connect()) {
-            return address.isPartiql() ? new JsonColumns(Set.of()) : JsonColumns.of(connection, options.table());
+            return connection
+                            .unwrap(PartitaConnection.class)
+                            .getProperty(ConnectionProperty.DIALECT)
+                            .equals("partiql")
+                    ? new JsonColumns(Set.of())
+                    : JsonColumns.of(connection, options.table());
         }
     }
 

@@ -1,20 +1,29 @@
 package io.partita.engine.api.scope;
 
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.system.TemporarySchema;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.table.TableSchema;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * The databases of a store. The default one has the tables as they are named. Any other is the prefix {@code partita_db.NAME.}, and exists as long as an empty table
- * marks it. A name has no dot, so no two prefixes overlap. Policies and backups need to know nothing of databases.
+ * marks it. A name has no dot, so no two prefixes overlap. Policies and backups need to know nothing of databases. The default database has a mark only if it has
+ * {@linkplain DatabaseSettings settings}.
  *
  * @param root the tables of the default database, and with them those of all others
  * @param current the database of the caller
@@ -28,7 +37,7 @@ public record Databases(ItemStore root, String current) {
     public static final String NAME_RULE = "the name of a database has 1 to 63 letters, digits, and the signs _ and -";
 
     private static final String START = "partita_db.";
-    private static final String MARK = "partita_database";
+    private static final String MARK = SystemTable.DATABASE_MARK;
     private static final Pattern PREFIX = Pattern.compile("(.*?)" + Pattern.quote(START) + "([\\w-]{1,63})\\.");
 
     /** The databases as a connection with a table prefix sees them. */
@@ -95,8 +104,69 @@ public record Databases(ItemStore root, String current) {
     }
 
     /** Returns false if the database exists already. */
-    public boolean create(String name) {
-        return !DEFAULT_NAMES.contains(name) && MarkedTables.mark(root, prefixOf(name) + MARK);
+    public boolean create(String name, Map<String, String> settings) {
+        return !DEFAULT_NAMES.contains(name) && mark(name, settings);
+    }
+
+    /** Gives the default database of a new store its settings, unless another process has just done so. */
+    public void found(Map<String, String> settings) {
+        if (!settings.isEmpty()) {
+            mark(DEFAULT, settings);
+        }
+    }
+
+    private boolean mark(String name, Map<String, String> settings) {
+        return MarkedTables.mark(root, markOf(name), DatabaseSettings.into(TableSchema.EMPTY, settings));
+    }
+
+    public static String markOf(String name) {
+        return prefixOf(name) + MARK;
+    }
+
+    /** The stored names of the marks whose settings apply under a prefix; the last one wins. A plain prefix is a part of the default database. */
+    public static List<String> marksOf(String prefix) {
+        return PREFIX.matcher(prefix).matches() ? List.of(prefix + MARK) : List.of(MARK, prefix + MARK);
+    }
+
+    /** The settings of the caller's database. */
+    public DatabaseSettings settings() {
+        return root.databaseSettings(prefixOf(current));
+    }
+
+    /**
+     * Changes the settings of a database by compare-and-set.
+     *
+     * @param change edits the values, and may run several times
+     */
+    public void alter(String name, Consumer<Map<String, String>> change) {
+        while (!tryToAlter(name, change)) {
+            CallLimit.current().check();
+        }
+    }
+
+    private boolean tryToAlter(String name, Consumer<Map<String, String>> change) {
+        Map<String, String> values = new HashMap<>();
+        try {
+            TableDescription mark = root.describeTable(markOf(name));
+            TableSchema schema = mark.definition().schema();
+            values.putAll(DatabaseSettings.in(schema));
+            change.accept(values);
+            root.updateTable(new TableUpdate.Alter(
+                    mark.name(),
+                    mark.name(),
+                    DatabaseSettings.into(schema, values),
+                    null,
+                    mark.schemaStatus().version()));
+            return true;
+        } catch (StoreException failure) {
+            if (failure.isSchemaChanged()) {
+                return false;
+            } else if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND || !DEFAULT_NAMES.contains(name)) {
+                throw failure;
+            }
+            change.accept(values);
+            return values.isEmpty() || mark(name, values);
+        }
     }
 
     /** Drops a database other than the default one. Its mark goes last, so a drop that was interrupted can be repeated. Temporary tables end with their connections. */

@@ -8,6 +8,7 @@ import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableSchema;
 import java.util.Comparator;
 import java.util.function.Predicate;
 
@@ -17,9 +18,14 @@ public final class MarkedTables {
 
     /** Creates the mark, and returns false if it exists already. */
     public static boolean mark(ItemStore store, String name) {
+        return mark(store, name, TableSchema.EMPTY);
+    }
+
+    static boolean mark(ItemStore store, String name, TableSchema schema) {
         try {
-            store.createTable(
-                    TableDefinition.of(name, new KeySchema(new KeySchema.KeyAttribute("name", AttributeType.S), null)));
+            store.createTable(TableDefinition.of(
+                            name, new KeySchema(new KeySchema.KeyAttribute("name", AttributeType.S), null))
+                    .withSchema(schema));
             return true;
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_IN_USE) {

@@ -2,6 +2,7 @@ package io.partita.engine.api.scope;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
@@ -241,6 +242,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public Backups backups() {
         return new PrefixedBackups(store.backups(), prefix);
+    }
+
+    @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return store.databaseSettings(prefix.stored(tablePrefix));
     }
 
     @Override

@@ -47,6 +47,9 @@ public enum SystemTable {
         LEFT_OUT
     }
 
+    /** The empty table that marks a database, and has its settings as options. */
+    public static final String DATABASE_MARK = "partita_database";
+
     /** Begins the name of a companion table that holds guards. */
     public static final String GUARDS = "partita_guards_";
 
@@ -110,9 +113,9 @@ public enum SystemTable {
                 || isUnderAnyPrefix(table, InBackups.LEFT_OUT);
     }
 
-    /** Whether a table holds the views, sequences or types of any prefix. It has a history as long as another table has one. */
+    /** Whether a table holds the views, sequences, types or settings of any prefix. It has a history as long as another table has one. */
     public static boolean holdsDefinitions(String table) {
-        return isUnderAnyPrefix(table, InBackups.WITH_HISTORY);
+        return isUnderAnyPrefix(table, InBackups.WITH_HISTORY) || table.endsWith(DATABASE_MARK);
     }
 
     /** Whether a table holds the views or types of any prefix, on which plans depend. */

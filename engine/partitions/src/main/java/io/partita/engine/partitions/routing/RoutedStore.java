@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
@@ -273,7 +274,12 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TableDescription createTable(TableDefinition definition) {
-        return tables.create(definition);
+        TableDescription created = tables.create(definition);
+        if (definition.name().endsWith(SystemTable.DATABASE_MARK)) {
+            // Other nodes ask the metadata set for a table that they miss, but not for the settings of a database.
+            watch.publish();
+        }
+        return created;
     }
 
     /** Adds a global index, and does not wait until it is filled. */
@@ -299,6 +305,11 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TableDefinition definition(String table) {
         return tables.definition(table);
+    }
+
+    @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return tables.databaseSettings(tablePrefix);
     }
 
     @Override

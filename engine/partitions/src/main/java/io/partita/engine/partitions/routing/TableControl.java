@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
@@ -7,6 +8,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.stream.StreamId;
 import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.ConversionHistory;
@@ -26,6 +28,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
@@ -43,6 +46,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -441,6 +445,20 @@ public final class TableControl {
         checkOpen();
         Table known = catalog.catalog().table(name);
         return known == null ? null : known.definition();
+    }
+
+    /** A node that is cut off answers from its copy of the catalog, if it has one, so that clients still connect. */
+    DatabaseSettings databaseSettings(String tablePrefix) {
+        checkOpen();
+        catalog.awaitPublished();
+        Catalog known = catalog.catalog().version() == 0 ? catalog.refreshed() : catalog.catalog();
+        Map<String, String> values = new HashMap<>();
+        Databases.marksOf(tablePrefix).stream()
+                .map(known::table)
+                .filter(Objects::nonNull)
+                .forEach(mark ->
+                        values.putAll(DatabaseSettings.in(mark.definition().schema())));
+        return new DatabaseSettings(DatabaseSettings.NEWEST_EDITION, values);
     }
 
     private Table table(String name) {

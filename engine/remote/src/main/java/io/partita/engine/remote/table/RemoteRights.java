@@ -1,16 +1,18 @@
 package io.partita.engine.remote.table;
 
 import io.partita.engine.api.CallerRights;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.probe.EndpointProbe;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a Partita server for the rights of the caller. Other endpoints and older servers do not report them. */
+/** Asks a Partita server for the rights of the caller, and for what needs no rights. Other endpoints and older servers do not report them. */
 final class RemoteRights {
 
     private RemoteRights() {}
@@ -33,6 +35,14 @@ final class RemoteRights {
                                 .map(view -> Item.of(view.entries()))
                                 .toList()),
                 List.of());
+    }
+
+    static DatabaseSettings settings(Nodes nodes, EndpointProbe probe, String tablePrefix) {
+        return ask(
+                probe,
+                () -> OwnOperations.ask(
+                        nodes, "DescribeDatabase", tablePrefix + SystemTable.DATABASE_MARK, DatabaseSettings::decode),
+                probe.isPartita() ? DatabaseSettings.OF_OLDER_SERVER : DatabaseSettings.OF_OTHER_STORE);
     }
 
     private static <T> T ask(EndpointProbe probe, Supplier<T> request, T otherwise) {

@@ -2,6 +2,7 @@ package io.partita.engine.remote.table;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
@@ -359,6 +360,10 @@ public final class RemoteTableControl {
 
     public Capacity capacity() {
         return capacity;
+    }
+
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return RemoteRights.settings(nodes, capabilities, tablePrefix);
     }
 
     public List<Item> visibleViews(String table) {

@@ -2,6 +2,7 @@ package io.partita.engine.server.session;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
@@ -95,6 +96,11 @@ final class SessionStore extends ForwardingStore {
     @Override
     public Capabilities capabilities() {
         return isSingleServer ? super.capabilities().inSingleServer() : super.capabilities();
+    }
+
+    @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return store.databaseSettings(tablePrefix);
     }
 
     @Override

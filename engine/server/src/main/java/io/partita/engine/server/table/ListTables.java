@@ -1,5 +1,6 @@
 package io.partita.engine.server.table;
 
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.server.call.Answer;
@@ -59,8 +60,9 @@ final class ListTables implements Operation {
         String start = request.get(START, "");
         List<String> rest = states.list().stream()
                 .filter(name -> name.compareTo(start) > 0)
-                .filter(name ->
-                        call.isOfDriver() ? !isHidden(name, call.permission()) : TemporarySchema.in(name) == null)
+                .filter(name -> call.isOfDriver()
+                        ? !isHidden(name, call.permission())
+                        : TemporarySchema.in(name) == null && !name.equals(SystemTable.DATABASE_MARK))
                 .toList();
         int count = (int) Math.min(rest.size(), request.get(LIMIT, MAX_NAMES));
         return json -> {

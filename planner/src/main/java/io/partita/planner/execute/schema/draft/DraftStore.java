@@ -2,6 +2,7 @@ package io.partita.planner.execute.schema.draft;
 
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
@@ -417,6 +418,11 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     @Override
     public CallerRights rights(@Nullable String table) {
         return base.rights(table);
+    }
+
+    @Override
+    public DatabaseSettings databaseSettings(String tablePrefix) {
+        return base.databaseSettings(tablePrefix);
     }
 
     @Override

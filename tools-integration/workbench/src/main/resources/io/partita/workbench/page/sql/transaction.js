@@ -1,6 +1,7 @@
 /** Shows the open transaction of the view SQL, and ends it. */
 import { post, run } from "../common/api.js";
 import { button, el, find, message, reason } from "../common/dom.js";
+import { showEdition } from "../common/edition.js";
 
 /** @param {() => Promise<string>} session @param {(messages: HTMLElement[]) => void} onEnd */
 export function transactionBar(session, onEnd) {
@@ -14,7 +15,9 @@ export function transactionBar(session, onEnd) {
 
   /** The driver knows best: a definition commits, and a failed commit ends the transaction too. */
   async function refresh() {
-    const { isInTransaction } = await post("session", { session: await session() });
+    const state = await post("session", { session: await session() });
+    const { isInTransaction } = state;
+    showEdition(state);
     element.hidden = !isInTransaction;
     find('nav [href="#sql"]').classList.toggle("pending", isInTransaction);
   }
