@@ -10,10 +10,12 @@ import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.jdbc.open.ConnectionSettings;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.DatabaseDefaults;
+import io.partita.jdbc.open.ForeignProperties;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
 import io.partita.jdbc.open.TimedLogin;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
@@ -67,8 +69,14 @@ public final class PartitaDriver implements Driver {
         if (!acceptsURL(url)) {
             return null;
         }
-        ConnectionUrl parsed = ConnectionUrl.parse(String.valueOf(url), info == null ? new Properties() : info);
-        return open(parsed, () -> stores.lease(parsed.target(), parsed.settings()), loginTimeout);
+        ForeignProperties properties = new ForeignProperties(info);
+        ConnectionUrl parsed = ConnectionUrl.parse(String.valueOf(url), properties.own());
+        List<String> warnings = properties.warnings(parsed);
+        SessionConnection connection =
+                open(parsed, () -> stores.lease(parsed.target(), parsed.settings()), loginTimeout);
+        connection.setClientInfo(properties.clientInfo());
+        warnings.forEach(warning -> connection.warn(Execution.Warning.WITHOUT_EFFECT, warning));
+        return connection;
     }
 
     /** Opens a connection to another database of the same store, with the properties that a connection was given. */
@@ -118,8 +126,7 @@ public final class PartitaDriver implements Driver {
     /** Every property, with the value that the URL and the given properties say, or else its default. */
     @Override
     public DriverPropertyInfo[] getPropertyInfo(@Nullable String url, @Nullable Properties info) throws SQLException {
-        ConnectionSettings settings =
-                ConnectionUrl.settings(url == null ? "" : url, info == null ? new Properties() : info);
+        ConnectionSettings settings = ConnectionUrl.settings(url == null ? "" : url, new ForeignProperties(info).own());
         List<ConnectionProperty> properties = ConnectionProperty.listed();
         DriverPropertyInfo[] answer = new DriverPropertyInfo[properties.size()];
         for (int i = 0; i < answer.length; i++) {

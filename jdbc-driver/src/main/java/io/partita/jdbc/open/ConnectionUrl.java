@@ -97,7 +97,7 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
      * All properties with their defaults; values that are not text, as pools put them, by their text. The old name
      * manner comes before dialect, which so decides if both are given.
      */
-    private static Map<String, String> texts(Properties properties) {
+    static Map<String, String> texts(Properties properties) {
         Map<String, String> texts = new TreeMap<>(Comparator.reverseOrder());
         properties.stringPropertyNames().forEach(name -> texts.put(name, properties.getProperty(name)));
         properties.forEach((name, value) -> texts.put(String.valueOf(name), String.valueOf(value)));

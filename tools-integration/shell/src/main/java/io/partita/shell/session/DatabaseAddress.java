@@ -74,6 +74,10 @@ public record DatabaseAddress(String url, Map<String, String> properties) {
 
     /** Opens a connection, in autocommit. */
     public Connection connect() throws SQLException {
+        // The driver would only warn of an unknown name, but these names come from a person.
+        for (String name : properties.keySet()) {
+            ConnectionProperty.named(name);
+        }
         return DriverManager.getConnection(url, values());
     }
 
