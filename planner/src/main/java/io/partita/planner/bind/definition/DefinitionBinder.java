@@ -32,11 +32,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Binds the statements that define or show tables.  */
 public final class DefinitionBinder {
+
+    /** The statements without an effect whose aim is reached already: they drop what cannot exist, or ask for the schema public. */
+    private static final Pattern ALREADY_TRUE =
+            Pattern.compile("(?i)DROP\\s+(?!\\s|EXTENSION)|CREATE\\s+SCHEMA\\s+IF\\b");
+
     private final SqlCatalog catalog;
     private final DefinedNames names;
 
@@ -77,10 +83,13 @@ public final class DefinitionBinder {
         } else if (statement instanceof Statement.Analyze analyze) {
             return new Plan.Analyzing(analyze.tables());
         } else if (statement instanceof Statement.WithoutEffect foreign) {
-            foreign.reason()
-                    .ifPresentOrElse(
-                            reason -> binding.warnWithoutEffect(foreign.text(), reason),
-                            () -> binding.warnWithoutEffect(foreign.text()));
+            if (!binding.has(Meaning.QUIET_DEFINITIONS)
+                    || !ALREADY_TRUE.matcher(foreign.text()).lookingAt()) {
+                foreign.reason()
+                        .ifPresentOrElse(
+                                reason -> binding.warnWithoutEffect(foreign.text(), reason),
+                                () -> binding.warnWithoutEffect(foreign.text()));
+            }
             return new Plan.InOrder(List.of());
         } else if (statement instanceof Statement.CreateDatabase create) {
             return DatabaseBinder.create(create, binding);
