@@ -42,12 +42,14 @@ record SettingStatements(SessionTransactions transactions, Execution execution, 
         }
         for (SettingChange change : plan.changes()) {
             switch (change.setting().effect()) {
-                case CONSTANT, NONE -> execution.warn(Execution.Warning.withoutEffect(plan.text()));
-                case FIXED, OF_CLIENT -> {
-                    if (!isOfPort) {
-                        execution.warn(Execution.Warning.withoutEffect(plan.text()));
-                    } else if (change.setting().effect() == Setting.Effect.OF_CLIENT) {
+                case CONSTANT, NONE -> passOver(change, plan);
+                case FIXED -> {}
+                case OF_CLIENT -> {
+                    if (isOfPort) {
                         keep(change, plan.isLocal());
+                    } else {
+                        change.requireNoPort(execution.options());
+                        passOver(change, plan);
                     }
                 }
                 case OF_PORT -> {
@@ -70,6 +72,12 @@ record SettingStatements(SessionTransactions transactions, Execution execution, 
                 case OF_TRANSACTION -> setMode(change);
                 case OF_USER -> requireOwnUser(change.value());
             }
+        }
+    }
+
+    private void passOver(SettingChange change, Plan.ChangingSettings plan) {
+        if (!change.setting().holdsAnyway(change.value())) {
+            execution.warn(Execution.Warning.withoutEffect(plan.text()));
         }
     }
 

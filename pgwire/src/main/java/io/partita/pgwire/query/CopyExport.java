@@ -18,13 +18,12 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.sql.SQLException;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** COPY TO STDOUT, with a message for each row. */
-record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox out) {
+record CopyExport(RowCursor rows, List<ResultField> fields, Execution execution, Outbox out) {
 
     /** Sends the rows, and returns their number. */
     static long send(ClientSession session, Plan.CopyingOut copy, Execution execution) throws SQLException {
@@ -32,7 +31,7 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
         try (RowCursor rows = ((Outcome.Rows) outcome).cursor()) {
             List<ResultField> fields = session.shapes().of(rows.columns());
             CopyInput.announce(ServerMessage.COPY_OUT, copy.format(), fields.size(), session.out());
-            CopyExport export = new CopyExport(rows, fields, execution.timeZone(), session.out());
+            CopyExport export = new CopyExport(rows, fields, execution, session.out());
             long count = copy.format().isBinary()
                     ? export.binary(session.shapes().ofCopy(rows.columns()))
                     : export.lines(copy.format());
@@ -57,7 +56,7 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
             }
             out.int16(fields.size());
             for (int i = 0; i < fields.size(); i++) {
-                out.value(columns.get(i).bytes(rows.value(i), zone));
+                out.value(columns.get(i).bytes(rows.value(i), execution.timeZone()));
             }
             out.end();
         }
@@ -73,8 +72,8 @@ record CopyExport(RowCursor rows, List<ResultField> fields, ZoneId zone, Outbox 
         for (; rows.next(); count++) {
             List<@Nullable String> values = new ArrayList<>(fields.size());
             for (ResultField field : fields) {
-                AttributeValue value = rows.value(values.size());
-                values.add(Truth.isKnown(value) ? field.text(value, zone) : null);
+                AttributeValue value = field.styled(rows.value(values.size()), execution);
+                values.add(Truth.isKnown(value) ? field.text(value, execution.timeZone()) : null);
             }
             output.row(names, values);
             flush(line);

@@ -140,7 +140,8 @@ final class PortalRows implements AutoCloseable {
     void send(@Nullable AttributeValue[] row, FormatCodes formats, Outbox out) throws SQLException {
         out.begin(ServerMessage.DATA_ROW).int16(row.length);
         for (int i = 0; i < row.length; i++) {
-            out.value(fields.get(i).bytes(row[i], formats.isBinary(i), execution.timeZone()));
+            ResultField field = fields.get(i);
+            out.value(field.bytes(field.styled(row[i], execution), formats.isBinary(i), execution.timeZone()));
         }
         out.end();
         if (follows) {

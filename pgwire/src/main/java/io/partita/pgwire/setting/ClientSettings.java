@@ -30,7 +30,7 @@ public final class ClientSettings {
             "DateStyle",
             "in_hot_standby",
             "is_superuser",
-            "IntervalStyle",
+            Setting.INTERVAL_STYLE,
             "integer_datetimes",
             "server_encoding",
             "server_version",

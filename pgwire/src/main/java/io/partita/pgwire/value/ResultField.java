@@ -7,8 +7,10 @@ import io.partita.jdbc.metadata.DescribedTypes;
 import io.partita.jdbc.value.JdbcType;
 import io.partita.jdbc.value.ScalarReading;
 import io.partita.pgwire.frame.WireError;
+import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.expression.Truth;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.system.Oids;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Jsonb;
@@ -66,6 +68,11 @@ public record ResultField(
                 .distinct()
                 .toList();
         return seen.size() == 1 ? new ResultField(label, seen.get(0), -1, form, true) : this;
+    }
+
+    /** A value as the settings of the session spell it. */
+    public @Nullable AttributeValue styled(@Nullable AttributeValue value, Execution execution) {
+        return value != null && type.base() == PostgresqlType.INTERVAL ? IntervalStyle.shown(value, execution) : value;
     }
 
     /** The bytes of a value, or null for NULL. */

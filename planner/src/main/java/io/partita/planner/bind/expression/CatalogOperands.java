@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public record CatalogOperands(ExpressionBinder expressions) {
     private static final Set<String> TEXT_TYPES =
             Set.of("NAME", "\"char\"", "\"name\"", "SQL_IDENTIFIER", "CHARACTER_DATA", "YES_OR_NO");
+    private static final Set<String> VECTORS = Set.of("OIDVECTOR", "INT2VECTOR");
     private static final Set<String> OF_SUBSCRIPTS = Set.of("ARRAY_LOWER", "ARRAY_UPPER");
     private static final Set<String> TRANSACTION_COLUMNS =
             Set.of("xmin", "xmax", "relfrozenxid", "datfrozenxid", "transactionid", "backend_xid", "backend_xmin");
@@ -37,6 +38,8 @@ public record CatalogOperands(ExpressionBinder expressions) {
         CatalogForm form = form(type);
         if (type.element().map(CatalogOperands::form).isPresent()) {
             return array(cast, type.element().get());
+        } else if (VECTORS.contains(type.name()) && !cast.lenient()) {
+            return vector(expressions.bind(cast.operand()));
         } else if (form != null) {
             Scalar operand = expressions.bind(cast.operand());
             return cast.lenient()
@@ -51,6 +54,10 @@ public record CatalogOperands(ExpressionBinder expressions) {
                         cast.lenient(),
                         cast.position()))
                 : null;
+    }
+
+    private Scalar vector(Scalar numbers) {
+        return new Scalar.Call(CatalogFunction.find("VECTORIN", catalog()), List.of(numbers));
     }
 
     private Scalar array(Expression.Cast cast, TypeName element) {

@@ -17,6 +17,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
@@ -235,7 +236,16 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         SqlType type = Objects.requireNonNullElse(column.form().element(), column.type());
         return type.isTimestamp()
                 ? new Scalar.Call(DialectFunction.JSON_TIME, List.of(value, DocumentOperands.name(type)))
-                : value;
+                : styled(value);
+    }
+
+    /** The expression of an index or a check has to give the same text in every session. */
+    private Scalar styled(Scalar value) {
+        boolean isOfRule =
+                scope != null && value.has(part -> part instanceof Scalar.Attribute && scope.table(part) == null);
+        return isOfRule || !binding.has(Meaning.POSTGRESQL_TIMES)
+                ? value
+                : IntervalStyle.shown(value, new ScalarTypes(scope).describe("", value));
     }
 
     /** The escape character of a LIKE that names none. A constant pattern without it needs none. */
@@ -259,7 +269,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
         }
         return padding(value) > 0
                 ? DialectOperand.UNPADDED.of(value)
-                : DialectFunction.textOf(value, new ScalarTypes(scope).describe("", value));
+                : DialectFunction.textOf(styled(value), new ScalarTypes(scope).describe("", value));
     }
 
     /** Prepares a scalar for its assignment to a column. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One of PostgreSQL's functions for advisory locks. Its name says what it does. */
@@ -115,5 +116,21 @@ public record AdvisoryFunction(String symbol, SqlCatalog catalog) implements Sca
                 "the advisory lock " + key + " is taken"
                         + LockHolders.text(execution.session(), catalog.store(), List.of(lock))
                         + "; try again, or raise lockTimeout");
+    }
+
+    /** How the functions are called, for the catalog. */
+    public static Stream<String> signatures() {
+        return Stream.concat(
+                Stream.of("PG_ADVISORY_UNLOCK_ALL() STRING"),
+                Stream.of(
+                                "PG_ADVISORY_LOCK() STRING",
+                                "PG_ADVISORY_XACT_LOCK() STRING",
+                                "PG_TRY_ADVISORY_LOCK() BOOLEAN",
+                                "PG_TRY_ADVISORY_XACT_LOCK() BOOLEAN",
+                                "PG_ADVISORY_UNLOCK() BOOLEAN")
+                        .flatMap(call -> Stream.of(call, call.replace("(", "_SHARED(")))
+                        .flatMap(call -> Stream.of(
+                                call.replace("()", "(key BIGINT)"),
+                                call.replace("()", "(high INTEGER, low INTEGER)"))));
     }
 }

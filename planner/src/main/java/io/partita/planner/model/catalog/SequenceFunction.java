@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The functions that move or find sequences. */
@@ -161,5 +162,14 @@ public record SequenceFunction(Kind kind, SqlCatalog catalog) implements ScalarF
                 .findFirst()
                 .map(AttributeValue::of)
                 .orElse(AttributeValue.nullValue());
+    }
+
+    /** How the functions that give numbers are called, for the catalog. */
+    public static Stream<String> signatures() {
+        return Stream.of(
+                "NEXTVAL(sequence ANY) BIGINT",
+                "SETVAL(sequence ANY, number BIGINT [, taken BOOLEAN]) BIGINT",
+                "CURRVAL(sequence ANY) BIGINT",
+                "LASTVAL() BIGINT");
     }
 }

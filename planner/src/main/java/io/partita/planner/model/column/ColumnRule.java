@@ -12,6 +12,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ArrayOperator;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
+import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.PlainSpellings;
 import io.partita.planner.model.expression.Row;
@@ -273,7 +274,7 @@ public final class ColumnRule {
                 && Truth.isKnown(value)
                 && source.certainType() != SqlType.ANY
                 && source.certainType() != SqlType.JSON) {
-            Scalar text = DialectFunction.textOf(new Scalar.Constant(value), source);
+            Scalar text = DialectFunction.textOf(IntervalStyle.shown(new Scalar.Constant(value), source), source);
             return Objects.requireNonNull(text.evaluate(Row.EMPTY, arguments));
         }
         FloatConversion conversion =

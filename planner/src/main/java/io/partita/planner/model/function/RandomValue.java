@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A new value for each row: a UUID of version 4, or a number from 0 to below 1. */
@@ -22,6 +23,13 @@ public record RandomValue(boolean isNumber, Supplier<UUID> source) implements Sc
     private static final Set<String> OF_NUMBERS = Set.of("RANDOM", "RAND");
     private static final int DIGITS = 15;
     private static final long BOUND = 1_000_000_000_000_000L;
+
+    /** The text of a {@link Signature} for each name. */
+    public static Stream<String> signatures() {
+        return Stream.concat(
+                OF_UUIDS.stream().map(name -> name + "() STRING"),
+                OF_NUMBERS.stream().map(name -> name + "() DOUBLE"));
+    }
 
     /** The function of a name in capitals, or null. */
     public static @Nullable RandomValue find(String name, Supplier<UUID> source) {

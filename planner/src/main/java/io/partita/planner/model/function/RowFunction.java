@@ -83,6 +83,10 @@ public record RowFunction(LibraryFunction rows, List<ColumnDescription> columns)
                             column("", SqlType.LIST).withForm(ValueForm.NONE.array(SqlType.STRING))))
             .collect(Collectors.toUnmodifiableMap(function -> function.rows().symbol(), function -> function));
 
+    public static Stream<RowFunction> all() {
+        return BY_NAME.values().stream();
+    }
+
     /** The function of a name in any case, or null. The prefix JSON_ means the same as JSONB_. */
     public static @Nullable RowFunction find(String name) {
         return BY_NAME.get(name.toUpperCase(Locale.ROOT).replace("JSON_", "JSONB_"));

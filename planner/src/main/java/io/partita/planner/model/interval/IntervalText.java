@@ -116,6 +116,23 @@ public final class IntervalText {
         return String.join(" ", terms);
     }
 
+    /** The interval in ISO-8601, where each part has its own sign: {@code P1Y2M-3DT4H5M6.5S}. */
+    public static String iso(Interval interval) {
+        BigDecimal[] years = interval.months().divideAndRemainder(Interval.YEAR_MONTHS);
+        BigDecimal[] hours = interval.seconds().divideAndRemainder(Interval.HOUR_SECONDS);
+        BigDecimal[] minutes = hours[1].divideAndRemainder(Interval.MINUTE_SECONDS);
+        String date = isoPart(years[0], 'Y') + isoPart(years[1], 'M') + isoPart(interval.days(), 'D');
+        String time = isoPart(hours[0], 'H') + isoPart(minutes[0], 'M') + isoPart(minutes[1], 'S');
+        if (time.isEmpty()) {
+            return date.isEmpty() ? "PT0S" : "P" + date;
+        }
+        return "P" + date + "T" + time;
+    }
+
+    private static String isoPart(BigDecimal count, char unit) {
+        return count.signum() == 0 ? "" : count.stripTrailingZeros().toPlainString() + unit;
+    }
+
     private static void addCount(List<String> terms, BigDecimal count, String unit) {
         if (count.signum() != 0) {
             terms.add(sign(terms, count)

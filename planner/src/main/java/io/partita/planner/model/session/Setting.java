@@ -31,6 +31,9 @@ public record Setting(String name, Effect effect, String initial, String descrip
     public static final String IDLE_TIMEOUT = "idle_in_transaction_session_timeout";
     public static final String AUTHORIZATION = "session_authorization";
 
+    public static final String INTERVAL_STYLE = "IntervalStyle";
+    public static final String ISO_INTERVALS = "iso_8601";
+
     /** Begins the name of a connection property. */
     public static final String PROPERTY = "partita.";
 
@@ -40,7 +43,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
     private static final String DATE_STYLE = "DateStyle";
     private static final String ANY = ".{0,1000}";
     private static final String ON = "on|true|yes|1";
-    private static final String SWITCH = ON + "|off|false|no|0";
+    private static final String OFF = "off|false|no|0";
+    private static final String SWITCH = ON + "|" + OFF;
     private static final String LEVEL = "read\\s+(un)?committed|repeatable\\s+read|serializable";
     private static final String LEVELS = "read committed, repeatable read or serializable";
     private static final String TIMES = "milliseconds, a time such as '5s', or DEFAULT";
@@ -49,7 +53,7 @@ public record Setting(String name, Effect effect, String initial, String descrip
     public enum Effect {
         /** It is refused. */
         CONSTANT,
-        /** It only warns, because Partita has no such thing. Values that ask for one are refused. */
+        /** It only warns, because Partita has no such thing, unless the value holds anyway. Values that ask for such a thing are refused. */
         NONE,
         /** It takes the spellings of the only behaviour that there is. */
         FIXED,
@@ -87,8 +91,8 @@ public record Setting(String name, Effect effect, String initial, String descrip
                     .taking(TimeoutText.FORM, TIMES),
             of("in_hot_standby", Effect.CONSTANT, "off", "whether the server takes no writes"),
             of("integer_datetimes", Effect.CONSTANT, "on", "whether times are exact"),
-            of("IntervalStyle", Effect.FIXED, "postgres", "the text of intervals")
-                    .taking("postgres", "postgres"),
+            of(INTERVAL_STYLE, Effect.OF_CLIENT, "postgres", "the text of intervals")
+                    .taking("postgres|" + ISO_INTERVALS, "postgres or " + ISO_INTERVALS),
             of("is_superuser", Effect.CONSTANT, "off", "whether the user is exempt from policies"),
             of("jit", Effect.NONE, "off", "whether queries are compiled"),
             of("lc_collate", Effect.CONSTANT, "C", "the order of text"),
@@ -103,7 +107,7 @@ public record Setting(String name, Effect effect, String initial, String descrip
             of("max_identifier_length", Effect.CONSTANT, "255", "the longest name of a table"),
             of("max_index_keys", Effect.CONSTANT, "32", "how many columns of a key a client should look for"),
             of("replication", Effect.FIXED, "", "")
-                    .taking("off|false|no|0", "only false; CHANGES(table) reads the changes of a table"),
+                    .taking(OFF, "only false; CHANGES(table) reads the changes of a table"),
             of("role", Effect.OF_USER, "none", "the role that the session has assumed"),
             of("search_path", Effect.NONE, PostgresqlSettings.SCHEMA, "the only schema")
                     .taking(
@@ -215,6 +219,25 @@ public record Setting(String name, Effect effect, String initial, String descrip
 
     public boolean takes(String value) {
         return value.matches("(?is)" + pattern);
+    }
+
+    /** Whether a value asks for what holds in every session anyway. Null stands for the initial value. */
+    public boolean holdsAnyway(@Nullable String value) {
+        return value == null
+                || switch (name) {
+                    case "standard_conforming_strings", "session_replication_role" -> takes(value);
+                    case "search_path" ->
+                        value.matches("(?i)(\"?(\\$user|pg_catalog|public)\"?[ ,]*){1,4}")
+                                && value.toLowerCase(Locale.ROOT).contains("public");
+                    case "synchronous_commit" -> value.matches("(?i)" + ON);
+                    case "jit",
+                            "default_with_oids",
+                            "escape_string_warning",
+                            "row_security",
+                            "check_function_bodies",
+                            "transaction_timeout" -> value.matches("(?i)" + OFF);
+                    default -> value.equalsIgnoreCase(initial);
+                };
     }
 
     /** Returns a value that it {@link #takes}, as SHOW writes it. */

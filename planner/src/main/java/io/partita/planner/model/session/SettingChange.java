@@ -41,6 +41,16 @@ public record SettingChange(Setting setting, @Nullable String value) {
                         : setting.normalized(value));
     }
 
+    /** Refuses a value that would change results, and on which only PostgreSQL's port acts. */
+    public void requireNoPort(SessionOptions options) {
+        if (setting.name().equals(Setting.INTERVAL_STYLE) && !setting.holdsAnyway(value)) {
+            throw refusal(
+                    QueryErrorCode.INVALID_VALUE,
+                    "intervalstyle takes " + value + " only on PostgreSQL's port; here, spell an interval with TO_CHAR",
+                    options);
+        }
+    }
+
     /** The new value as SET_CONFIG answers it. */
     public String shown(SessionOptions options) {
         if (value == null) {

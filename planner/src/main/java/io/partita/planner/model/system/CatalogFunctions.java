@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ final class CatalogFunctions {
         return Stream.concat(
                 ofOids,
                 Stream.of(
+                        of("VECTORIN(numbers ANY) LIST", CatalogForm.VECTOR.form(), CatalogFunctions::vector),
                         of(
                                 "VECTOROUT(vector LIST) STRING",
                                 call -> Spread.elements(call.values().get(0)).stream()
@@ -82,8 +84,8 @@ final class CatalogFunctions {
                 of(
                         "FORMAT_TYPE(type NUMBER, modifier NUMBER) STRING",
                         call -> call.objects()
-                                .type(call.number(0))
-                                .map(type -> type.text((int) call.number(1)))
+                                .names()
+                                .typeText(call.number(0), (int) call.number(1))
                                 .orElse(call.number(0) == 0 ? "-" : "???")),
                 of(
                         "PG_GET_EXPR(expression STRING, relation NUMBER [, pretty BOOLEAN]) STRING",
@@ -105,6 +107,15 @@ final class CatalogFunctions {
                 of(
                         "OIDVECTORTYPES(types LIST) STRING",
                         call -> names(call, CatalogForm.REGTYPE).collect(Collectors.joining(", "))),
+                of("PG_GET_FUNCTION_ARGUMENTS(function NUMBER [, pretty BOOLEAN]) STRING", CatalogFunctions::arguments),
+                of(
+                        "PG_GET_FUNCTION_IDENTITY_ARGUMENTS(function NUMBER [, pretty BOOLEAN]) STRING",
+                        CatalogFunctions::arguments),
+                of(
+                        "PG_GET_FUNCTION_RESULT(function NUMBER [, pretty BOOLEAN]) STRING",
+                        call -> PgProc.find(call.number(0))
+                                .map(function -> (function.kind() == PgProc.Kind.ROWS ? "SETOF " : "")
+                                        + call.objects().names().text(CatalogForm.REGTYPE, function.result()))),
                 of("PG_GET_SERIAL_SEQUENCE(table STRING, column STRING) STRING", CatalogFunctions::serialSequence),
                 of("OBJ_DESCRIPTION(object NUMBER [, catalog STRING]) STRING", call -> switch (call.has(1)
                         ? call.text(1)
@@ -145,7 +156,7 @@ final class CatalogFunctions {
                         call -> call.number(0) == PgType.DEFAULT_COLLATION),
                 of(
                         "PG_FUNCTION_IS_VISIBLE(function NUMBER) BOOLEAN",
-                        call -> TypeViews.ROUTINES.containsValue(call.number(0))),
+                        call -> PgProc.find(call.number(0)).isPresent()),
                 of(
                         "PG_RELATION_IS_PUBLISHABLE(relation ANY) BOOLEAN",
                         call -> call.relation(PgRelation.class).map(relation -> false)),
@@ -236,10 +247,7 @@ final class CatalogFunctions {
                         "STATISTICSOBJDEF",
                         "PARTITION_CONSTRAINTDEF",
                         "FUNCTIONDEF",
-                        "FUNCTION_SQLBODY",
-                        "FUNCTION_IDENTITY_ARGUMENTS",
-                        "FUNCTION_RESULT",
-                        "FUNCTION_ARGUMENTS")
+                        "FUNCTION_SQLBODY")
                 .map(subject -> of("PG_GET_" + subject + "(object NUMBER [, pretty BOOLEAN]) STRING", call -> null));
     }
 
@@ -296,6 +304,30 @@ final class CatalogFunctions {
 
     private static boolean means(String nameOrOid, String database) {
         return List.of(database, String.valueOf(Oids.ofDatabase(database))).contains(nameOrOid);
+    }
+
+    private static Optional<String> arguments(Call call) {
+        return PgProc.find(call.number(0))
+                .map(function -> call.objects().names().arguments(function, ", "));
+    }
+
+    /** Reads an array, or numbers between spaces. */
+    private static List<Long> vector(Call call) {
+        Call elements = new Call(
+                call.objects(),
+                call.values().get(0) instanceof AttributeValue.ListValue list
+                        ? list.elements()
+                        : Stream.of(call.text(0).split("\\s+", -1))
+                                .filter(word -> !word.isEmpty())
+                                .<AttributeValue>map(AttributeValue::of)
+                                .toList());
+        if (!elements.values().stream().allMatch(Truth::isKnown)) {
+            throw new QueryException(
+                    QueryErrorCode.INVALID_VALUE, "an oidvector or int2vector cannot hold NULL; leave it out");
+        }
+        return IntStream.range(0, elements.values().size())
+                .mapToObj(elements::number)
+                .toList();
     }
 
     private static Optional<String> comment(Call call, int column) {

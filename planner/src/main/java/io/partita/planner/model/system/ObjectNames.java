@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.TypeNames;
 import java.util.Comparator;
@@ -14,12 +15,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the names of objects and their OIDs, for one execution. Safe to share between threads. */
 final class ObjectNames {
+    private static final Pattern CALL = Pattern.compile("(?s)([^(]++)\\((.*)\\)");
+
     private final SchemaObjects objects;
 
     /** A cast in a condition asks for the same name in every row. */
@@ -80,7 +85,9 @@ final class ObjectNames {
                 ? written.subList(1, 3)
                 : written;
         if (form == CatalogForm.REGTYPE) {
-            return type(text).map(PgType::oid);
+            return type(text).map(PgType::oid).or(() -> PseudoType.named(text).map(type -> type.oid));
+        } else if (form == CatalogForm.REGPROCEDURE && text.contains("(")) {
+            return function(text);
         } else if (parts.isEmpty() || parts.size() > 2) {
             return Optional.empty();
         }
@@ -89,13 +96,49 @@ final class ObjectNames {
             case REGROLE -> Optional.of(Oids.USER).filter(user -> name.text().equals(objects.user()));
             case REGOPER, REGOPERATOR -> Optional.empty();
             case REGCLASS -> relation(parts.size() == 1 ? null : parts.get(0).text(), name);
-            case REGPROC, REGPROCEDURE -> Optional.ofNullable(TypeViews.ROUTINES.get(name.text()));
+            case REGPROC, REGPROCEDURE ->
+                PgProc.named(name.text()).stream()
+                        .filter(function ->
+                                parts.size() == 1 || parts.get(0).text().equals(PgNamespace.PG_CATALOG.text()))
+                        .map(PgProc::oid)
+                        .findFirst();
             default ->
                 Stream.of(PgNamespace.values())
                         .filter(schema -> schema.text().equals(name.text()))
                         .map(PgNamespace::oid)
                         .findFirst();
         };
+    }
+
+    /** Finds a function by its name and the types of its arguments: {@code round(numeric(8,2), integer)}. */
+    private Optional<Long> function(String text) {
+        Matcher call = CALL.matcher(text.strip());
+        if (!call.matches()) {
+            return Optional.empty();
+        }
+        List<Long> types = call.group(2).isBlank()
+                ? List.of()
+                : Stream.of(call.group(2).replaceAll("\\([\\d\\s,]*+\\)", "").split(",", Signature.MOST))
+                        .map(type -> search(CatalogForm.REGTYPE, type.strip()).orElse(0L))
+                        .toList();
+        return search(CatalogForm.REGPROC, call.group(1))
+                .flatMap(PgProc::find)
+                .flatMap(named -> PgProc.find(named.name(), types))
+                .map(PgProc::oid);
+    }
+
+    /** The name of a type in a declaration. */
+    Optional<String> typeText(long oid, int modifier) {
+        return objects.type(oid)
+                .map(type -> type.text(modifier))
+                .or(() -> PseudoType.of(oid).map(PseudoType::text));
+    }
+
+    /** The types of the arguments of a function. */
+    String arguments(PgProc function, String separator) {
+        return function.arguments().stream()
+                .map(type -> text(CatalogForm.REGTYPE, type))
+                .collect(Collectors.joining(separator));
     }
 
     private Optional<Long> relation(@Nullable String schema, Identifier name) {
@@ -149,12 +192,10 @@ final class ObjectNames {
                                 : PgText.name(relation.name()));
             case REGROLE -> Optional.of(PgText.name(objects.user())).filter(user -> oid == Oids.USER);
             case REGOPER, REGOPERATOR -> Optional.of(String.valueOf(oid));
-            case REGTYPE -> objects.type(oid).map(type -> type.text(-1));
-            case REGPROC, REGPROCEDURE ->
-                TypeViews.ROUTINES.entrySet().stream()
-                        .filter(routine -> routine.getValue() == oid)
-                        .map(Map.Entry::getKey)
-                        .findFirst();
+            case REGTYPE -> typeText(oid, -1);
+            case REGPROC -> PgProc.find(oid).map(PgProc::name);
+            case REGPROCEDURE ->
+                PgProc.find(oid).map(function -> function.name() + "(" + arguments(function, ",") + ")");
             default ->
                 Stream.of(PgNamespace.values())
                         .filter(schema -> schema.oid() == oid)

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Operands;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.Jsonb;
@@ -110,7 +111,11 @@ record PgConstant(Arguments arguments) {
         AttributeValue value =
                 Objects.requireNonNull(rule.assign(rule.ofText(AttributeValue.of(written), arguments), arguments));
         return Objects.requireNonNullElseGet(
-                PostgresqlText.of(value, rule.literalType(), ValueForm.of(sqlType, declared), arguments::timeZone),
+                PostgresqlText.of(
+                        base == PostgresqlType.INTERVAL ? IntervalStyle.shown(value, arguments.execution()) : value,
+                        rule.literalType(),
+                        ValueForm.of(sqlType, declared),
+                        arguments::timeZone),
                 () -> Jsonb.text(value));
     }
 

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Expression;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.NamedFunction;
 import io.partita.planner.model.session.Execution;
@@ -30,8 +31,9 @@ record PgDefault(SchemaObjects objects) {
             "the catalog shows defaults without their casts, so a client may overlook them;"
                     + " with edition=3 (SET partita.edition = 3 on PostgreSQL's port), it shows them as PostgreSQL does");
 
+    /** Rails asks for ISO intervals, which no program of 0.5.0 could. So it gets its defaults in every edition. */
     private boolean isTyped() {
-        return objects.execution().options().has(Meaning.TYPED_DEFAULTS);
+        return objects.execution().options().has(Meaning.TYPED_DEFAULTS) || IntervalStyle.isIso(objects.execution());
     }
 
     /** Whether a column has a row in {@code pg_attrdef}. PostgreSQL keeps DEFAULT NULL only for a type with a size, or a domain. */

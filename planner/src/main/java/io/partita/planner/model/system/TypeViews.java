@@ -1,23 +1,17 @@
 package io.partita.planner.model.system;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.type.EnumType;
-import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The views of {@code pg_catalog} that describe types. */
+/** The views of {@code pg_catalog} that describe types, functions and casts. */
 final class TypeViews {
     private record EnumLabel(long oid, PgType type, int number, String text) {}
 
     private static final long INTERNAL_LANGUAGE = 12;
-
-    /** The routines that {@code pg_type} names, with their OIDs. There are no others in {@code pg_proc}. */
-    static final Map<String, Long> ROUTINES = routines();
 
     static final List<CatalogView.Definition<?>> ALL = List.of(
             CatalogView.of("pg_type", objects -> objects.types().stream())
@@ -38,8 +32,12 @@ final class TypeViews {
                     .with("typdelim", type -> ",")
                     .with("typelem", PgType::elementOid)
                     .with("typarray", PgType::arrayOid)
-                    .with("typinput", type -> ROUTINES.get(type.routine("in")))
-                    .with("typreceive", type -> ROUTINES.get(type.routine("recv")))
+                    .with(
+                            "typinput",
+                            type -> PgProc.named(type.routine("in")).get(0).oid())
+                    .with(
+                            "typreceive",
+                            type -> PgProc.named(type.routine("recv")).get(0).oid())
                     .with("typstorage", PgType::storage)
                     .with(
                             "typnotnull",
@@ -64,16 +62,47 @@ final class TypeViews {
                     .with("enumsortorder", EnumLabel::number)
                     .typed(SqlType.INTEGER, "enumsortorder")
                     .with("enumlabel", EnumLabel::text),
-            CatalogView.of("pg_proc", objects -> ROUTINES.keySet().stream())
-                    .with("oid", name -> ROUTINES.get(name))
-                    .with("proname", name -> name)
-                    .with("pronamespace", name -> PgNamespace.PG_CATALOG.oid())
-                    .with("proowner", name -> Oids.USER)
-                    .with("prokind", name -> "f")
-                    .with("prolang", name -> INTERNAL_LANGUAGE)
-                    .with("prosrc", name -> name)
-                    .with("provolatile", name -> "i")
-                    .with("proparallel", name -> "s"),
+            CatalogView.keyed(
+                            "pg_proc",
+                            "proname",
+                            (objects, only) -> only instanceof AttributeValue.StringValue name
+                                    ? PgProc.named(name.value()).stream()
+                                    : PgProc.all())
+                    .with("oid", PgProc::oid)
+                    .with("proname prosrc", PgProc::name)
+                    .with("pronamespace", function -> PgNamespace.PG_CATALOG.oid())
+                    .with("proowner", function -> Oids.USER)
+                    .with("prokind", function -> switch (function.kind()) {
+                        case AGGREGATE -> "a";
+                        case WINDOW -> "w";
+                        default -> "f";
+                    })
+                    .with("proretset", function -> function.kind() == PgProc.Kind.ROWS)
+                    .with("prorettype", PgProc::result)
+                    .with("pronargs", function -> function.arguments().size())
+                    .with("proargtypes", PgProc::arguments)
+                    .with(
+                            "provariadic",
+                            function -> function.repeats()
+                                    ? function.arguments()
+                                            .get(function.arguments().size() - 1)
+                                    : 0)
+                    .with("prolang", function -> INTERNAL_LANGUAGE)
+                    .with("provolatile", function -> switch (function.kind()) {
+                        case IMMUTABLE -> "i";
+                        case VOLATILE -> "v";
+                        default -> "s";
+                    })
+                    .with("proparallel", function -> "s"),
+            CatalogView.of("pg_cast", objects -> PgCast.all())
+                    .with(
+                            "oid",
+                            cast -> new Oids("cast")
+                                    .next(cast.source().name(), cast.target().name()))
+                    .with("castsource", cast -> cast.source().oid())
+                    .with("casttarget", cast -> cast.target().oid())
+                    .with("castcontext", PgCast::context)
+                    .with("castmethod", cast -> "i"),
             CatalogView.of("pg_language", objects -> Stream.of("internal"))
                     .with("oid", name -> INTERNAL_LANGUAGE)
                     .with("lanname", name -> name)
@@ -88,17 +117,6 @@ final class TypeViews {
                     .with("collnamespace", name -> PgNamespace.PG_CATALOG.oid()));
 
     private TypeViews() {}
-
-    private static Map<String, Long> routines() {
-        Oids oids = new Oids("routine");
-        Map<String, Long> routines = new TreeMap<>();
-        Stream.concat(
-                        Stream.of("array", "enum", "domain"),
-                        Stream.of(PostgresqlType.values()).map(PostgresqlType::typeName))
-                .flatMap(type -> Stream.of(type + "_in", type + "_recv"))
-                .forEach(name -> routines.put(name, oids.next(name)));
-        return Collections.unmodifiableMap(routines);
-    }
 
     /** The labels of an enum have ascending OIDs, because SQLAlchemy sorts by them. */
     private static Stream<EnumLabel> labels(SchemaObjects objects) {

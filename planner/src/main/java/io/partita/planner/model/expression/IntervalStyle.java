@@ -1,0 +1,45 @@
+package io.partita.planner.model.expression;
+
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.interval.Interval;
+import io.partita.planner.model.interval.IntervalText;
+import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Setting;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Spells intervals as the session has asked with SET IntervalStyle. Their stored text never depends on that. */
+public final class IntervalStyle {
+    private IntervalStyle() {}
+
+    public static boolean isIso(@Nullable Execution execution) {
+        return execution != null
+                && Setting.ISO_INTERVALS.equals(execution.settings().get(Setting.INTERVAL_STYLE));
+    }
+
+    /** Respells an interval, or those of an array. Any other value stays as it is. */
+    public static AttributeValue shown(AttributeValue value, @Nullable Execution execution) {
+        return isIso(execution) ? ArrayOperator.map(value, IntervalStyle::iso) : value;
+    }
+
+    /** Prepares a scalar for its conversion to text or JSON, if it gives intervals. */
+    public static Scalar shown(Scalar value, ColumnDescription column) {
+        return column.type() == SqlType.INTERVAL || column.form().element() == SqlType.INTERVAL
+                ? new Scalar.Call(DialectFunction.STYLED_INTERVAL, List.of(value))
+                : value;
+    }
+
+    static @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+        // This fails while a plan is made, which serves the sessions of both styles.
+        arguments.timeZone();
+        return Spread.map(operands.get(0), row, arguments, value -> shown(value, arguments.execution()));
+    }
+
+    private static AttributeValue iso(AttributeValue value) {
+        Interval interval =
+                value instanceof AttributeValue.StringValue text ? IntervalText.tryParse(text.value()) : null;
+        return interval == null ? value : AttributeValue.of(IntervalText.iso(interval));
+    }
+}
