@@ -7,7 +7,8 @@ has_faketime() { compgen -G '/usr/lib/*/faketime' > /dev/null; }
 has_node() { command -v node > /dev/null && command -v npm > /dev/null; }
 has_chromium() { command -v chromium > /dev/null && command -v chromedriver > /dev/null; }
 has_clients() { /usr/bin/python3 -c 'import boto3' 2> /dev/null && [ -x /usr/bin/aws ]; }
-has_postgresql_clients() { /usr/bin/python3 -c 'import alembic, psycopg, psycopg2, pyodbc, sqlalchemy; assert "PostgreSQL Unicode" in pyodbc.drivers()' 2> /dev/null; }
+has_postgresql_clients() { /usr/bin/python3 -c 'import alembic, psycopg, psycopg2, pyodbc, sqlalchemy; assert "PostgreSQL Unicode" in pyodbc.drivers()' 2> /dev/null && has_rails; }
+has_rails() { /usr/bin/ruby -r active_record -r pg -e '' 2> /dev/null; }
 has_tofu() { [ -x "$tofu_home/bin/tofu" ]; }
 has_postgresql() { command -v initdb > /dev/null || compgen -G '/usr/lib/postgresql/*/bin/initdb' > /dev/null; }
 
@@ -42,7 +43,7 @@ provide() {
     faketime) install libfaketime ;;
     node) install nodejs npm ;;
     postgresql) install postgresql ;;
-    postgresql_clients) install python3-alembic python3-psycopg python3-psycopg2 python3-pyodbc python3-sqlalchemy odbc-postgresql ;;
+    postgresql_clients) install python3-alembic python3-psycopg python3-psycopg2 python3-pyodbc python3-sqlalchemy odbc-postgresql ruby-activerecord ruby-pg ;;
     tofu) micromamba create -y -q -p "$tofu_home" -c conda-forge opentofu=1.11 terraform-provider-aws=6.46 ;;
   esac
   "has_$1"

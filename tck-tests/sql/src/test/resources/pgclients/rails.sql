@@ -30,7 +30,7 @@ INSERT INTO waits (id, words) SELECT 6, span FROM waits WHERE id = 1;
 SELECT *, span::text, spans::text, 'in ' || span, concat(span), format('%s', span), span * 2 FROM waits ORDER BY id;
 SELECT to_jsonb(span), jsonb_build_object('a', spans), w FROM waits w WHERE id = 1;
 SELECT to_jsonb(w) FROM waits w WHERE id = 1;
-SELECT array_to_string(spans, ',') FROM waits w WHERE id = 1;
+SELECT id FROM waits WHERE current_setting('intervalstyle') || id = 'iso_86011';
 SELECT sum(span), array_agg(span ORDER BY id), jsonb_agg(span ORDER BY id) FROM waits;
 SELECT id FROM waits WHERE span::text = 'PT100H';
 COPY (SELECT span, spans FROM waits ORDER BY id) TO STDOUT;

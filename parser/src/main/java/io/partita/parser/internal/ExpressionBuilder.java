@@ -157,7 +157,7 @@ final class ExpressionBuilder {
             if (step.subscript() != null) {
                 cast = subscript(cast, step.subscript(), position);
                 continue;
-            } else if (hasComputedKey(step)) {
+            } else if (hasComputedKey(step) || (step.AT_ZONE() != null && isCastToText(context.getChild(i + 1)))) {
                 Expression key = key(step);
                 while (context.getChild(i + 1) instanceof PartitaParser.CastStepContext next
                         && next.typeName() != null) {
@@ -165,11 +165,13 @@ final class ExpressionBuilder {
                     position = source.position(first, next.stop);
                     i++;
                 }
-                cast = operator(step.start, cast, key, position);
+                cast = step.AT_ZONE() == null
+                        ? operator(step.start, cast, key, position)
+                        : inZone(cast, step, key, position);
                 continue;
             }
             cast = step.AT_ZONE() != null
-                    ? inZone(cast, step, position)
+                    ? inZone(cast, step, key(step), position)
                     : step.typeName() == null
                             ? entry(cast, step, position)
                             : new Cast(cast, builders.names().type(step.typeName()), false, position);
@@ -275,8 +277,16 @@ final class ExpressionBuilder {
         return new AssignedPart(subscripts, value).toExpression();
     }
 
-    private Expression inZone(Expression time, PartitaParser.CastStepContext context, Position position) {
-        return call("AT_TIME_ZONE", context.start, List.of(time, key(context)), position);
+    private Expression inZone(
+            Expression time, PartitaParser.CastStepContext context, Expression zone, Position position) {
+        return call("AT_TIME_ZONE", context.start, List.of(time, zone), position);
+    }
+
+    /** In {@code t AT TIME ZONE 'utc'::text}, as the catalog spells it, the cast belongs to the zone. */
+    private static boolean isCastToText(@Nullable ParseTree step) {
+        return step instanceof PartitaParser.CastStepContext cast
+                && cast.typeName() != null
+                && cast.typeName().getText().equalsIgnoreCase("text");
     }
 
     /** PostgreSQL's {@code a -> 'b'} is {@code a.b}, and {@code a ->> 'b'} its text. */

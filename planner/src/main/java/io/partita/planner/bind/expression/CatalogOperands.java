@@ -56,7 +56,11 @@ public record CatalogOperands(ExpressionBinder expressions) {
                 : null;
     }
 
-    private Scalar vector(Scalar numbers) {
+    boolean isVector(Scalar value) {
+        return formOf(value) == CatalogForm.VECTOR;
+    }
+
+    Scalar vector(Scalar numbers) {
         return new Scalar.Call(CatalogFunction.find("VECTORIN", catalog()), List.of(numbers));
     }
 

@@ -210,6 +210,9 @@ public record DocumentOperands(ExpressionBinder expressions) {
 
     /** A literal or parameter that is compared with arrays, or is another choice than they are. */
     Scalar besideArrays(Scalar open, List<Scalar> arrays) {
+        if (arrays.stream().anyMatch(expressions.ofCatalog()::isVector)) {
+            return expressions.ofCatalog().vector(open);
+        }
         return arrays.stream()
                 .map(this::elementType)
                 .filter(type -> type != SqlType.ANY && hasTypedArrays())

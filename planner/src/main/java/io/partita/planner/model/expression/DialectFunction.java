@@ -39,8 +39,6 @@ public enum DialectFunction implements ScalarFunction {
     /** These two give each byte a character of its own, so that the functions of text work on bytes. */
     BYTES_AS_TEXT(SqlType.STRING, DialectFunction::bytesAsText),
     TEXT_AS_BYTES(SqlType.BINARY, DialectFunction::textAsBytes),
-    /** An interval, or an array of them, in the {@link IntervalStyle} of the session. */
-    STYLED_INTERVAL(SqlType.ANY, IntervalStyle::evaluate),
     /** A timestamp, or an array of them, as JSON spells it. The second operand names its type. */
     JSON_TIME(SqlType.ANY, DialectFunction::jsonTime);
 
@@ -165,7 +163,7 @@ public enum DialectFunction implements ScalarFunction {
 
     @Override
     public boolean isImplicit() {
-        return this == IN_RANGE || this == CHECKED_UUID || this == JSON_TIME || this == STYLED_INTERVAL;
+        return this == IN_RANGE || this == CHECKED_UUID || this == JSON_TIME;
     }
 
     @Override

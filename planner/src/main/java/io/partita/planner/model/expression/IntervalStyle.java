@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Spells intervals as the session has asked with SET IntervalStyle. Their stored text never depends on that. */
-public final class IntervalStyle {
-    private IntervalStyle() {}
+public enum IntervalStyle implements ScalarFunction {
+    OF_SESSION;
 
     public static boolean isIso(@Nullable Execution execution) {
         return execution != null
@@ -27,11 +27,22 @@ public final class IntervalStyle {
     /** Prepares a scalar for its conversion to text or JSON, if it gives intervals. */
     public static Scalar shown(Scalar value, ColumnDescription column) {
         return column.type() == SqlType.INTERVAL || column.form().element() == SqlType.INTERVAL
-                ? new Scalar.Call(DialectFunction.STYLED_INTERVAL, List.of(value))
+                ? new Scalar.Call(OF_SESSION, List.of(value))
                 : value;
     }
 
-    static @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
+    @Override
+    public String symbol() {
+        return "STYLED_INTERVAL";
+    }
+
+    @Override
+    public boolean isImplicit() {
+        return true;
+    }
+
+    @Override
+    public @Nullable AttributeValue evaluate(List<Scalar> operands, Row row, Arguments arguments) {
         // This fails while a plan is made, which serves the sessions of both styles.
         arguments.timeZone();
         return Spread.map(operands.get(0), row, arguments, value -> shown(value, arguments.execution()));

@@ -79,6 +79,8 @@ public enum Meaning {
     PUBLIC_SCHEMA(3, Meaning.NEVER),
     /** A definition that did what it says gives no warning, because migration tools take one for a failure. */
     QUIET_DEFINITIONS(3, 3),
+    /** The catalog lists the extension that every database of PostgreSQL has. */
+    USUAL_EXTENSION(Meaning.NEVER, 3),
     /** A rollback undoes SET. */
     TRANSACTIONAL_SETTINGS(Meaning.NEVER, 2),
     /** CREATE TABLE … AS gives its table no key. */

@@ -311,13 +311,13 @@ final class CatalogFunctions {
                 .map(function -> call.objects().names().arguments(function, ", "));
     }
 
-    /** Reads an array, or numbers between spaces. */
+    /** Reads an array, its text, or numbers between spaces. */
     private static List<Long> vector(Call call) {
         Call elements = new Call(
                 call.objects(),
                 call.values().get(0) instanceof AttributeValue.ListValue list
                         ? list.elements()
-                        : Stream.of(call.text(0).split("\\s+", -1))
+                        : Stream.of(call.text(0).split("[\\s{},]+", -1))
                                 .filter(word -> !word.isEmpty())
                                 .<AttributeValue>map(AttributeValue::of)
                                 .toList());

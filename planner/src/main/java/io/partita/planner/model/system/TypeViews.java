@@ -1,6 +1,7 @@
 package io.partita.planner.model.system;
 
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
@@ -103,6 +104,17 @@ final class TypeViews {
                     .with("casttarget", cast -> cast.target().oid())
                     .with("castcontext", PgCast::context)
                     .with("castmethod", cast -> "i"),
+            // Rails writes this row into each schema file, which would otherwise differ between the two databases.
+            CatalogView.of(
+                            "pg_extension",
+                            objects -> Stream.of("plpgsql")
+                                    .filter(name ->
+                                            objects.execution().options().has(Meaning.USUAL_EXTENSION)))
+                    .with("oid", name -> new Oids("extension").next(name))
+                    .with("extname", name -> name)
+                    .with("extversion", name -> "1.0")
+                    .with("extowner", name -> Oids.USER)
+                    .with("extnamespace", name -> PgNamespace.PG_CATALOG.oid()),
             CatalogView.of("pg_language", objects -> Stream.of("internal"))
                     .with("oid", name -> INTERNAL_LANGUAGE)
                     .with("lanname", name -> name)

@@ -25,12 +25,16 @@ import io.partita.planner.model.names.OtherAttributes;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The functions that may run on any thread and in the engine, by the names under which they travel. */
 final class PortableFunctions {
     private static final Map<String, ScalarFunction> BY_NAME = new HashMap<>();
     private static final IdentityHashMap<ScalarFunction, String> NAMES = new IdentityHashMap<>();
+
+    /** The engine does not know the session that has sent a request. */
+    private static final Set<String> OF_SESSION = Set.of("CURRENT_SETTING", "PG_BACKEND_PID");
 
     static {
         add("", ScalarFunctions.values());
@@ -49,7 +53,8 @@ final class PortableFunctions {
         add("untyped", UntypedText.values());
         add("interval", IntervalOperator.values());
         FunctionLibrary.all().stream()
-                .filter(function -> function.operator() instanceof LibraryFunction)
+                .filter(function ->
+                        function.operator() instanceof LibraryFunction && !OF_SESSION.contains(function.name()))
                 .forEach(function -> add(function.name(), function.operator()));
     }
 

@@ -73,7 +73,8 @@ class PostgresqlClientsTest {
                 "npgsql.sql",
                 "catalog.sql",
                 "forms.sql",
-                "defaults.sql"
+                "defaults.sql",
+                "rails.sql"
             })
     void psqlPrintsTheSame(String script) throws Exception {
         compare(psql(script));
@@ -84,6 +85,12 @@ class PostgresqlClientsTest {
     @ValueSource(strings = {"with_psycopg2.py", "with_psycopg3.py", "with_sqlalchemy.py", "with_odbc.py"})
     void pythonPrintsTheSame(String script) throws Exception {
         compare(List.of("/usr/bin/python3", script));
+    }
+
+    @Tag("clients")
+    @Test
+    void activeRecordPrintsTheSame() throws Exception {
+        compare(List.of("/usr/bin/ruby", "with_activerecord.rb"));
     }
 
     @Test
