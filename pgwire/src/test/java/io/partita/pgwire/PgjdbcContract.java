@@ -339,6 +339,30 @@ abstract class PgjdbcContract {
     }
 
     @Test
+    void aSettingThatHoldsAnywayGivesNoWarning() throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            for (String text : List.of(
+                    "SET standard_conforming_strings = on",
+                    "SET search_path TO \"$user\", public",
+                    "RESET search_path",
+                    "SET jit = off",
+                    "SET default_tablespace = ''",
+                    "SET synchronous_commit = on")) {
+                statement.execute(text);
+                assertThat((Object) statement.getWarnings()).as(text).isNull();
+            }
+        }
+    }
+
+    @Test
+    void intervalsHaveTheStyleOfTheSession() {
+        String query = "SELECT CAST(INTERVAL '90 minutes' AS TEXT)";
+        assertThat(run(connection, query)).contains("01:30:00");
+        assertThat(run(connection, "SET intervalstyle = iso_8601", query)).contains("PT1H30M");
+        assertThat(run(connection, "RESET intervalstyle", query)).contains("01:30:00");
+    }
+
+    @Test
     void aBrokenConstraintIsNamedInTheWordsThatClientsLookFor() {
         run(
                 connection,

@@ -10,6 +10,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.session.Meaning;
+import io.partita.planner.model.type.SqlType;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -124,6 +125,8 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
                                 of(
                                         "COALESCE",
                                         each.type().isTimestamp()
+                                                        || each.type() == SqlType.INTERVAL
+                                                        || each.form().element() == SqlType.INTERVAL
                                                 ? of("TO_JSONB", column.apply(each.name()))
                                                 : column.apply(each.name()),
                                         none),
