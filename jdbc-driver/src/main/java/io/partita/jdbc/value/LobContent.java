@@ -1,5 +1,6 @@
 package io.partita.jdbc.value;
 
+import io.partita.engine.api.item.ItemSize;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import java.io.IOException;
@@ -60,7 +61,7 @@ final class LobContent {
     /** Overwrites and extends the content; returns the number of chars written. */
     int write(long position, String chars) throws SQLException {
         int from = index(position);
-        if (chars.length() > StreamedValues.ITEM_BYTES - from) {
+        if (chars.length() > ItemSize.MAX_ITEM_BYTES - from) {
             throw SqlErrors.of(
                     SqlState.TEXT_TOO_LONG, "the large object would exceed the 400 KB that an item can hold");
         }

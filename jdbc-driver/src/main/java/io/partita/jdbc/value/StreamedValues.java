@@ -13,12 +13,13 @@ import java.sql.Clob;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/** Streams read into values, never further than an item could hold. */
+/** Streams read into values, up to a limit. */
 public final class StreamedValues {
     /** As a length: all that there is. */
     public static final long TO_THE_END = -1;
 
-    static final int ITEM_BYTES = 400 * 1024;
+    /** More than an item holds, so that the statement refuses a large value, and names its table. */
+    private static final int LONGEST = 4 << 20;
 
     private StreamedValues() {}
 
@@ -26,7 +27,7 @@ public final class StreamedValues {
      * The bytes.
      *
      * @param length how many there are, or {@link #TO_THE_END}
-     * @throws SQLException 22001 if there are more than an item holds, 22023 if there are fewer than was said
+     * @throws SQLException 22001 if there are more than 4 MB, 22023 if there are fewer than was said
      */
     public static byte[] bytes(InputStream stream, long length) throws SQLException {
         try {
@@ -42,7 +43,7 @@ public final class StreamedValues {
      * The text.
      *
      * @param length how many chars there are, or {@link #TO_THE_END}
-     * @throws SQLException 22001 if there are more than an item holds, 22023 if there are fewer than was said
+     * @throws SQLException 22001 if there are more than 4 MB, 22023 if there are fewer than was said
      */
     public static String text(Reader reader, long length) throws SQLException {
         int bound = (int) bound(length);
@@ -81,14 +82,14 @@ public final class StreamedValues {
     private static long bound(long length) throws SQLException {
         if (length < TO_THE_END) {
             throw SqlErrors.of(SqlState.INVALID_VALUE, "a length must not be negative, as " + length + " is");
-        } else if (length > ITEM_BYTES) {
+        } else if (length > LONGEST) {
             throw tooLong();
         }
-        return length == TO_THE_END ? ITEM_BYTES + 1 : length;
+        return length == TO_THE_END ? LONGEST + 1 : length;
     }
 
     private static void requireLength(int read, long length) throws SQLException {
-        if (read > ITEM_BYTES) {
+        if (read > LONGEST) {
             throw tooLong();
         } else if (read < length) {
             throw SqlErrors.of(
@@ -97,7 +98,7 @@ public final class StreamedValues {
     }
 
     private static SQLException tooLong() {
-        return SqlErrors.of(SqlState.TEXT_TOO_LONG, "the stream has more than the 400 KB that an item can hold");
+        return SqlErrors.of(SqlState.TEXT_TOO_LONG, "the stream has more than 4 MB, and an item holds 400 KB");
     }
 
     private static SQLException unreadable(IOException cause) {

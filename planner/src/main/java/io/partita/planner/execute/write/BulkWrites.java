@@ -6,6 +6,7 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.query.read.MeteredStore;
 import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.model.error.LargeRows;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class BulkWrites {
         for (WriteOutcome outcome : attempt(requests)) {
             StoreException failure = outcome instanceof WriteOutcome.Failed failed ? failed.failure() : null;
             if (failure != null && failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                throw QueryException.of(failure);
+                throw LargeRows.of(failure, requests.get(refusals.size()));
             }
             refusals.add(failure);
         }

@@ -15,6 +15,7 @@ import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.entity.Entity;
+import io.partita.planner.model.error.LargeRows;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -173,7 +174,7 @@ final class PutWriter {
         private Step failed(StoreException failure) {
             SqlTable table = put.table();
             if (failure.code() != ErrorCode.CONDITIONAL_CHECK_FAILED) {
-                throw QueryException.of(failure);
+                throw LargeRows.of(failure, request);
             } else if (put.conflict() == Conflict.FAIL || put.conflict() == Conflict.REPLACE) {
                 throw WriteKeys.duplicate(table, item).causedBy(failure);
             } else if (put.update() != null && failure.item() != null) {

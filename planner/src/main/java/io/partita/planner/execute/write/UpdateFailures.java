@@ -5,6 +5,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.model.error.LargeRows;
 import io.partita.planner.model.error.QueryException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,7 +16,7 @@ public final class UpdateFailures {
     private UpdateFailures() {}
 
     public static QueryException of(StoreException failure, WriteRequest request) {
-        QueryException plain = QueryException.of(failure);
+        QueryException plain = LargeRows.of(failure, request);
         if (!(request instanceof WriteRequest.UpdateItem item)) {
             return plain;
         }

@@ -41,7 +41,7 @@ public final class QueryException extends RuntimeException {
         if (failure.getCause() instanceof QueryException refusal) {
             return refusal;
         }
-        return new QueryException(StoreFailures.codeOf(failure), failure.getMessage(), Position.NONE, failure);
+        return new QueryException(StoreFailures.codeOf(failure), LargeRows.message(failure), Position.NONE, failure);
     }
 
     /** A failure of the store or of the query layer, as the latter. */

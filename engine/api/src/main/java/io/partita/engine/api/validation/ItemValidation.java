@@ -1,5 +1,7 @@
 package io.partita.engine.api.validation;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.OversizedItem;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
@@ -44,9 +46,7 @@ public final class ItemValidation {
         for (IndexDefinition index : table.indexes()) {
             checkIndexKey(table, index, item);
         }
-        if (item.sizeBytes() > ItemSize.MAX_ITEM_BYTES) {
-            throw StoreException.validation("Item size has exceeded the maximum allowed size");
-        }
+        checkSize(table, item, "Item size has exceeded the maximum allowed size");
     }
 
     /**
@@ -128,9 +128,7 @@ public final class ItemValidation {
                 checkUpdatedIndexKey(table, index, attribute, item.get(attribute.name()));
             }
         }
-        if (item.sizeBytes() > ItemSize.MAX_ITEM_BYTES) {
-            throw StoreException.validation("Item size to update has exceeded the maximum allowed size");
-        }
+        checkSize(table, item, "Item size to update has exceeded the maximum allowed size");
     }
 
     /**
@@ -143,6 +141,12 @@ public final class ItemValidation {
             checkName(name);
             checkLevels(value, 1);
         });
+    }
+
+    private static void checkSize(TableDefinition table, Item item, String refusal) {
+        if (item.sizeBytes() > ItemSize.MAX_ITEM_BYTES) {
+            throw new StoreException(ErrorCode.VALIDATION, refusal, new OversizedItem(table.name(), item.sizeBytes()));
+        }
     }
 
     /** Never goes deeper than the limit, however deep the value is. */

@@ -22,6 +22,7 @@ import io.partita.planner.execute.write.transaction.StoredItems;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.column.RowDefaults;
 import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.error.LargeRows;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Scalar;
@@ -208,11 +209,11 @@ final class ChangeBatch {
                 .attempt(changes.stream().map(this::request).toList());
     }
 
-    private static String reason(ItemChange change, StoreException refusal) {
+    private String reason(ItemChange change, StoreException refusal) {
         if (refusal.code() == ErrorCode.CONDITIONAL_CHECK_FAILED) {
             return Objects.requireNonNullElse(obstacle(change, refusal.item()), "changed meanwhile");
         }
-        return reason(QueryException.of(refusal));
+        return reason(LargeRows.of(refusal, request(change)));
     }
 
     private static String reason(QueryException failure) {

@@ -101,7 +101,8 @@ public final class CommitFailures {
                 conflict("another transaction is writing the item " + name + by(writer), reason);
             case THROTTLED -> conflict("the store was too busy to write the item " + name + by(writer), reason);
             default -> {
-                String message = "the item " + name + by(writer) + " could not be written: " + reason.getMessage();
+                String message = "the item " + name + by(writer) + " could not be written: "
+                        + QueryException.of(reason).getMessage();
                 yield QueryException.of(QueryException.of(reason).code(), message + "; nothing was committed", reason);
             }
         };
