@@ -14,13 +14,13 @@ SELECT name, to_regprocedure(name) IS NULL FROM unnest(ARRAY['lower(integer)', '
     'gen_random_uuid()', 'nextval(regclass)', 'pg_advisory_lock(bigint)', 'format_type(oid,integer)', 'jsonb_each(jsonb)', 'enum_in(cstring,oid)']) AS t (name);
 SELECT proname, prokind, proretset, pronargs, proargtypes, prorettype::regtype, pg_get_function_arguments(oid), pg_get_function_result(oid) FROM pg_proc
     WHERE proname IN ('md5', 'bool_and', 'row_number', 'random', 'jsonb_object_keys', 'array_recv') ORDER BY 1, 7;
-SELECT ARRAY['text'::regtype]::oidvector, '25 23'::oidvector, ('25 23'::pg_catalog.oidvector)[0], ''::oidvector, '1 2'::int2vector, NULL::oidvector;
+SELECT ARRAY['text'::regtype]::oidvector, '25 23'::oidvector, ('25 23'::pg_catalog.oidvector)[0] AS first, ''::oidvector, '1 2'::int2vector, NULL::oidvector;
 SELECT count(*) FROM pg_proc WHERE proname = 'md5' AND proargtypes = '25';
 WITH types AS (SELECT oid FROM pg_type WHERE typname ~ '^(bool|int[248]|float[48]|numeric|text|varchar|bpchar|uuid|bytea|date|time|timestamp|timestamptz|jsonb?|oid)$')
 SELECT castsource::regtype, casttarget::regtype, castcontext FROM pg_cast c
     WHERE castsource <> casttarget AND castsource IN (SELECT oid FROM types) AND casttarget IN (SELECT oid FROM types) ORDER BY c.castsource, c.casttarget;
 
-SHOW intervalstyle;
+SELECT current_setting('intervalstyle');
 CREATE TABLE waits (id int PRIMARY KEY, span interval DEFAULT '1 day', spans interval[], words text DEFAULT 'none');
 SELECT a.attname, format_type(a.atttypid, a.atttypmod), pg_get_expr(d.adbin, d.adrelid) FROM pg_attribute a LEFT JOIN pg_attrdef d ON a.attrelid = d.adrelid AND a.attnum = d.adnum
     WHERE a.attrelid = '"waits"'::regclass AND a.attnum > 0 AND NOT a.attisdropped ORDER BY a.attnum;

@@ -92,13 +92,16 @@ record PgConstant(Arguments arguments) {
     /** The text of what a column of the type stores for a literal. */
     private String canonical(String written, PgType type) {
         PostgresqlType base = type.base();
-        boolean isText = !base.hasValues() || base.category() == 'S' || base == PostgresqlType.JSON;
+        boolean isText = TypeNames.find(base.name()) == null
+                || !base.hasValues()
+                || base.category() == 'S'
+                || base == PostgresqlType.JSON;
         // A number keeps its scale, and a word such as 'now' has no lasting value.
         if (!type.isArray()
                 && (isText || base == PostgresqlType.NUMERIC || (base.category() == 'D' && written.matches("\\D*")))) {
             return written;
         }
-        String single = isText ? "TEXT" : base == PostgresqlType.OID ? "BIGINT" : base.name();
+        String single = isText ? "TEXT" : base.name();
         String declared = type.isArray() ? DeclaredType.array(single, true) : single;
         SqlType sqlType = type.isArray() ? SqlType.LIST : Objects.requireNonNull(TypeNames.find(single));
         ColumnRule rule = ColumnRules.ofDeclared(new ColumnDefinition(
