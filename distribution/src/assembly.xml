@@ -44,10 +44,6 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../README.md</source>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>../CHANGELOG.md</source>
       <fileMode>0644</fileMode>
     </file>

@@ -60,6 +60,19 @@ class ArchiveIT {
     }
 
     @Test
+    void itsOwnReadmeNeedsNoCheckout() throws Exception {
+        String readme = directory.resolve(NAME).resolve("README.md").toString();
+        assertThat(run("cd $1\n" + Checkout.blocks(readme, "## Start", "sh").get(0)))
+                .isEqualTo(Checkout.blocks(readme, "## Start", "text").get(0));
+        assertThat(Pattern.compile("`([\\w/-]+\\.md)`")
+                        .matcher(Files.readString(Path.of(readme)))
+                        .results())
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(directory.resolve(NAME).resolve(page.group(1)))
+                        .exists());
+    }
+
+    @Test
     void theShellHasTheSyntaxOfTheManual() throws Exception {
         assertThat(run("partita sql -e '\\h select'")).contains("GROUP BY", "See docs/");
     }
