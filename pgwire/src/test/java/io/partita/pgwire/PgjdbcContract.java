@@ -373,7 +373,31 @@ abstract class PgjdbcContract {
                 .isEqualTo("Key (a, n)=(it's, 2) already exists.");
         assertThat(broken("3), (1", "unique", "typed_pkey")).isEqualTo("Key (id)=(1) already exists.");
         broken("2, 'b', 0", "check", "typed_n_check");
-        broken("2, 'b', 1, 9", "foreign key", "typed_up_fkey");
+        assertThat(broken("2, 'b', 1, 9", "foreign key", "typed_up_fkey"))
+                .isEqualTo("Key (up)=(9) is not present in table \"typed\".");
+    }
+
+    @Test
+    void aViolatedForeignKeyShowsItsValues() {
+        run(
+                connection,
+                "CREATE TABLE typed (a TEXT, t TIMESTAMP, b TEXT, u TIMESTAMP, PRIMARY KEY (a, t), FOREIGN KEY (b, u) REFERENCES typed MATCH FULL INITIALLY DEFERRED)",
+                "INSERT INTO typed VALUES ('x', '2024-05-17', NULL, NULL), ('y', '2024-05-18', 'x', '2024-05-17')");
+        assertThat(detail("DELETE FROM typed WHERE a = 'x'"))
+                .isEqualTo("Key (a, t)=(x, 2024-05-17 00:00:00) is still referenced from table \"typed\".");
+        assertThat(detail("UPDATE typed SET b = NULL WHERE a = 'y'"))
+                .isEqualTo("MATCH FULL does not allow mixing of null and nonnull key values.");
+        assertThat(detail("ALTER TABLE typed ADD FOREIGN KEY (a, u) REFERENCES typed"))
+                .isEqualTo("Key (a, u)=(y, 2024-05-17 00:00:00) is not present in table \"typed\".");
+        run(connection, "BEGIN", "UPDATE typed SET b = 'z' WHERE a = 'y'");
+        assertThat(detail("COMMIT"))
+                .isEqualTo("Key (b, u)=(z, 2024-05-17 00:00:00) is not present in table \"typed\".");
+    }
+
+    private String detail(String statement) {
+        return catchThrowableOfType(PSQLException.class, () -> bound(statement).execute())
+                .getServerErrorMessage()
+                .getDetail();
     }
 
     /** Returns the detail of the error. */

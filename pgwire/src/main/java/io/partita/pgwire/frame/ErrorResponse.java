@@ -98,6 +98,8 @@ public final class ErrorResponse {
             String values =
                     constraint.duplicate().stream().map(ScalarReading::text).collect(Collectors.joining(", "));
             fields.put('D', ControlCharacters.escapedLines("Key (" + parts + ")=(" + values + ") already exists."));
+        } else if (!constraint.detail().isEmpty()) {
+            fields.put('D', ControlCharacters.escapedLines(constraint.detail()));
         }
     }
 

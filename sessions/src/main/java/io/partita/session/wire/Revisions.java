@@ -144,7 +144,8 @@ final class Revisions {
             .with(Payload.Outline.class, "catalog")
             .adding(3, Failure.class, "constraint", null)
             .with(BrokenConstraint.class, "name table parts duplicate")
-            .reaching(THIRD_EDITION);
+            .reaching(THIRD_EDITION)
+            .adding(4, BrokenConstraint.class, "detail", "");
 
     private Revisions() {}
 }

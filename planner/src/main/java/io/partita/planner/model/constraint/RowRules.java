@@ -5,6 +5,7 @@ import io.partita.engine.api.item.Item;
 import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Position;
+import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -166,7 +167,8 @@ public record RowRules(
                                 QueryErrorCode.FOREIGN_KEY_VIOLATION,
                                 "the foreign key \"" + name + "\" of table \"" + table
                                         + "\" is MATCH FULL, so all its columns are NULL or none: " + values)
-                        .breaking(name, table);
+                        .breaking(BrokenConstraint.ofForeignKey(
+                                name, table, "MATCH FULL does not allow mixing of null and nonnull key values."));
             }
             return new QueryException(
                             QueryErrorCode.CHECK_VIOLATION,

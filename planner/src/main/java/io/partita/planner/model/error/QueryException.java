@@ -30,6 +30,7 @@ public final class QueryException extends RuntimeException {
         super(position.equals(Position.NONE) ? message : position + ": " + message, cause);
         this.code = code;
         this.position = position;
+        this.constraint = cause instanceof QueryException inner && inner.code == code ? inner.constraint : null;
         this.postgresqlState = code.sqlState().startsWith("22") ? PostgresqlState.of(cause) : null;
     }
 

@@ -1,6 +1,8 @@
 package io.partita.planner.execute.write.constraint;
 
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
@@ -8,7 +10,13 @@ import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.BrokenConstraint;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.type.Jsonb;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 
 /** The errors of rows that break a constraint. Each names the constraint, the table and the values. */
 public final class ConstraintErrors {
@@ -57,18 +65,14 @@ public final class ConstraintErrors {
     }
 
     public static QueryException orphan(Reference reference, Item child) {
+        List<KeyPart> parts =
+                reference.child().rowRules().key(reference.key().columns()).parts();
         return new QueryException(
                         QueryErrorCode.FOREIGN_KEY_VIOLATION,
                         name(reference) + " finds no row of \""
-                                + reference.parent().name() + "\" for "
-                                + KeyPart.describe(
-                                        reference
-                                                .child()
-                                                .rowRules()
-                                                .key(reference.key().columns())
-                                                .parts(),
-                                        child))
-                .breaking(reference.key().name(), reference.child().name());
+                                + reference.parent().name() + "\" for " + KeyPart.describe(parts, child))
+                .breaking(broken(
+                        reference, key(reference.child(), parts, child) + " is not present in", reference.parent()));
     }
 
     static QueryException stillReferenced(Reference reference, Item parent) {
@@ -77,7 +81,35 @@ public final class ConstraintErrors {
                         name(reference) + " still refers to "
                                 + KeyPart.describe(reference.referenced().parts(), parent) + " of \""
                                 + reference.parent().name() + "\"; delete or change those rows first")
-                .breaking(reference.key().name(), reference.child().name());
+                .breaking(broken(
+                        reference,
+                        key(reference.parent(), reference.referenced().parts(), parent) + " is still referenced from",
+                        reference.child()));
+    }
+
+    private static BrokenConstraint broken(Reference reference, String finding, SqlTable other) {
+        return BrokenConstraint.ofForeignKey(
+                reference.key().name(),
+                reference.child().name(),
+                finding + " table \"" + StoredNames.shown(other.name()) + "\".");
+    }
+
+    /** A key as PostgreSQL's clients parse it: {@code Key (shop, code)=(1, a)}. */
+    private static String key(SqlTable table, List<KeyPart> parts, Item row) {
+        return parts.stream().map(ConstraintErrors::name).collect(Collectors.joining(", ", "Key (", ")="))
+                + parts.stream()
+                        .map(part -> text(table, part, part.shownIn(row)))
+                        .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String text(SqlTable table, KeyPart part, AttributeValue value) {
+        return table.column(name(part))
+                .map(column -> PostgresqlText.of(value, column.type(), column.form(), () -> ZoneOffset.UTC))
+                .orElseGet(() -> Jsonb.text(value));
+    }
+
+    private static String name(KeyPart part) {
+        return Objects.requireNonNullElse(part.column(), part.text());
     }
 
     private static String name(Reference reference) {

@@ -114,9 +114,10 @@ public final class CommitFailures {
         if (required != null && item.before() == null) {
             QueryException violation = required.violation().get();
             return QueryException.of(
-                    violation.code(),
-                    violation.getMessage() + "; another transaction came first, and nothing was committed",
-                    reason);
+                            violation.code(),
+                            violation.getMessage() + "; another transaction came first, and nothing was committed",
+                            reason)
+                    .breaking(violation.constraint());
         } else if (SystemTable.isCompanion(item.id().table())) {
             return conflict("another transaction has changed what a constraint had checked" + by(writer), reason);
         } else if (writer != null && writer.isInsert() && item.isRead() && item.before() == null) {
