@@ -159,4 +159,13 @@ class MessagesTest {
                         .of(execute(List.of(AttributeValue.of(new byte[SessionFrame.MAX_REQUEST_BYTES])))))
                 .hasMessageContaining("send less");
     }
+
+    @Test
+    void aSessionOfAnOlderNodeGetsNoStatementOfEditionThree() {
+        SessionRequest request = new SessionRequest.Explain(
+                new PreparedQuery.Source("SELECT 1", SessionOptions.DEFAULT.withEdition(3), List.of(), Map.of()),
+                List.of());
+        Messages older = new Messages(Protocol.named("partita-session/3").orElseThrow());
+        assertThatThrownBy(() -> older.of(request)).hasMessageContaining("has no edition 3");
+    }
 }

@@ -190,6 +190,7 @@ class StoredEditionTest {
                         "database shop, edition 3, dialect sql",
                         "database partita, edition 1");
         assertThat(CommandRun.of("sql", "-e", "BEGIN;\n\\c partita").errors()).contains("COMMIT or ROLLBACK first");
+        assertThat(succeed("sql", "-Pdialect=partiql", "-e", "\\l")).contains("partita");
         CommandRun lost = CommandRun.of("sql", "--continue", "-e", "\\c nowhere\nSELECT 42");
         assertThat(lost.errors()).contains("3D000");
         assertThat(lost.output()).isEmpty();

@@ -22,9 +22,10 @@ final class ScriptDialect {
 
     static boolean during(BufferedReader script, Connection connection, Statements statements)
             throws IOException, SQLException {
-        if (!declaresDialect(script)) {
-            return statements.run();
-        }
+        return declaresDialect(script) ? inSql(connection, statements) : statements.run();
+    }
+
+    static boolean inSql(Connection connection, Statements statements) throws IOException, SQLException {
         PartitaConnection properties = connection.unwrap(PartitaConnection.class);
         String before = properties.getProperty(ConnectionProperty.DIALECT);
         properties.setProperty(ConnectionProperty.DIALECT, DIALECT);

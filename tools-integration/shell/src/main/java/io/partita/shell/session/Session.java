@@ -253,9 +253,14 @@ public final class Session {
             case CONNECT -> {
                 return connect(argument, place);
             }
-            case SEQUENCES, DATABASES -> {
+            case DATABASES -> {
                 return argument.isEmpty()
-                        ? runner.run("SHOW " + command.name(), place)
+                        ? listDatabases(place)
+                        : complain(place + command.word() + " takes no argument");
+            }
+            case SEQUENCES -> {
+                return argument.isEmpty()
+                        ? runner.run("SHOW SEQUENCES", place)
                         : complain(place + command.word() + " takes no argument");
             }
             case FUNCTIONS -> {
@@ -278,6 +283,15 @@ public final class Session {
             }
         }
         return true;
+    }
+
+    /** The dialect partiql lacks the statement. */
+    private boolean listDatabases(String place) {
+        try {
+            return ScriptDialect.inSql(connection, () -> runner.run("SHOW DATABASES", place));
+        } catch (IOException | SQLException lost) {
+            return complain(place + lost.getMessage());
+        }
     }
 
     private boolean connect(String argument, String place) {
