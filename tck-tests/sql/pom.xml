@@ -143,4 +143,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <!-- DuckDB's jar has 80 MB, so only the levels that compare with it download it. -->
+  <profiles>
+    <profile>
+      <id>ci</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+    <profile>
+      <id>all</id>
+      <dependencies>
+        <dependency>
+          <groupId>org.duckdb</groupId>
+          <artifactId>duckdb_jdbc</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

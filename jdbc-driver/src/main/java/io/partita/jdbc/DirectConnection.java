@@ -170,7 +170,11 @@ public final class DirectConnection implements AutoCloseable {
 
     /** The value of a property when the connection was opened. */
     public String initial(ConnectionProperty property) {
-        return connection.url().settings().text(property);
+        return connection
+                .url()
+                .settings()
+                .on(connection.engine().catalog()::isOnPartita)
+                .text(property);
     }
 
     /** Warns if a setting has outlasted a rollback that would undo it in the next edition. */

@@ -113,9 +113,9 @@ final class SessionConnection extends TransactedConnection {
         this.store = store;
         this.engine = engine;
         this.nanoClock = nanoClock;
-        this.settings = url.settings();
-        this.options = url.settings().options().in(url.settings().timeZone());
-        this.properties = url.settings();
+        this.settings = url.settings().on(engine.catalog()::isOnPartita);
+        this.options = settings.options().in(settings.timeZone());
+        this.properties = settings;
         transactions().settings().startWith(Setting.TIME_ZONE, settings.text(ConnectionProperty.TIME_ZONE));
         transactions().settings().onChange(this::apply);
         long rate = settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND);

@@ -3,7 +3,6 @@ package io.partita.planner;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.script.NestedComments;
 import io.partita.planner.compile.CompiledStatement;
@@ -24,6 +23,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.OperandTypes;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.names.UnsampledName;
 import io.partita.planner.model.path.PathText;
 import io.partita.planner.model.plan.Plan;
@@ -247,7 +247,9 @@ public final class PreparedQuery {
     }
 
     private void setClock(Execution execution, @Nullable Transaction transaction) {
-        if (options.dialect().has(Meaning.TRANSACTION_TIME)) {
+        if (compiled.definitions().hasDocumentTable()
+                ? options.has(Meaning.TRANSACTION_TIME)
+                : options.hasOnSqlTables(Meaning.TRANSACTION_TIME)) {
             Instant now = engine.clock().instant();
             execution.setClock(
                     new StatementClock(engine.clock(), now, transaction == null ? now : transaction.start(now)));
@@ -533,7 +535,15 @@ public final class PreparedQuery {
         List<Arguments> arguments = new ArrayList<>(parameters.size());
         for (List<@Nullable AttributeValue> each : parameters) {
             requireAll(statement, each);
-            arguments.add(arguments(statement, each, execution));
+            try {
+                arguments.add(arguments(statement, each, execution));
+            } catch (QueryException unfit) {
+                if (!options.dialect().isSql()) {
+                    throw unfit;
+                }
+                // A value of the wrong type fails only its own entry.
+                return oneByOne(parameters, entry -> execute(entry, execution, executor));
+            }
         }
         watchDefinitions(execution);
         PlanExecutor checked;
@@ -573,8 +583,8 @@ public final class PreparedQuery {
     }
 
     private Arguments arguments(
-            CompiledStatement statement, List<@Nullable AttributeValue> parameters, Execution execution) {
-        refuseNulls(statement.parameters(), parameters);
+            CompiledStatement statement, List<@Nullable AttributeValue> given, Execution execution) {
+        List<@Nullable AttributeValue> parameters = accepted(statement.parameters(), given);
         Instant now = execution.clock() == null
                 ? engine.clock().instant()
                 : execution.clock().transaction();
@@ -586,16 +596,27 @@ public final class PreparedQuery {
         return Arguments.of(values, now, execution);
     }
 
-    /** In Amazon's dialect nothing is less or more than NULL, and to ask is a mistake. */
-    private static void refuseNulls(
+    /** Converts the parameters that need a type. In Amazon's dialect nothing is less or more than NULL, and to ask is a mistake. */
+    private static List<@Nullable AttributeValue> accepted(
             List<ParameterDescription> descriptions, List<@Nullable AttributeValue> parameters) {
+        List<@Nullable AttributeValue> converted = null;
         for (int i = 0; i < parameters.size(); i++) {
-            String operator = descriptions.get(i).operator();
+            ParameterDescription use = descriptions.get(i);
             AttributeValue value = parameters.get(i);
-            if (operator != null && (value == null || value.type() == AttributeType.NULL)) {
-                throw OperandTypes.refused(operator, AttributeValue.nullValue());
+            if (!Truth.isKnown(value)) {
+                if (use.operator() != null) {
+                    throw OperandTypes.refused(use.operator(), AttributeValue.nullValue());
+                }
+            } else if (use.conversion() != null) {
+                converted = converted == null ? new ArrayList<>(parameters) : converted;
+                try {
+                    converted.set(i, use.conversion().apply(value));
+                } catch (QueryException unfit) {
+                    throw QueryException.of(unfit.code(), "parameter " + (i + 1) + ": " + unfit.getMessage(), unfit);
+                }
             }
         }
+        return converted == null ? parameters : converted;
     }
 
     private CompiledStatement executable() {

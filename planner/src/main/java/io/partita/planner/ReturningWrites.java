@@ -23,7 +23,8 @@ final class ReturningWrites {
                 .map(name -> new ColumnDescription(
                                 name, table.column(name).map(Column::type).orElse(SqlType.ANY), table.name(), name)
                         .required(table.requires(name))
-                        .withForm(table.form(name)))
+                        .withForm(table.form(name))
+                        .withOrigin(table.origin()))
                 .toList();
         WritePlan.Returned after = new WritePlan.Returned(WritePlan.Image.ALL_NEW, outputs, columns);
         WritePlan.Returned before = new WritePlan.Returned(WritePlan.Image.ALL_OLD, outputs, columns);

@@ -95,7 +95,8 @@ public final class DescribedTypes {
         return catalog.get().samples().describe(table).columns().stream()
                 .map(column -> new ColumnDescription(column.name(), column.type(), table.name(), column.name())
                         .required(table.requiresInStar(column.name()))
-                        .withForm(table.form(column.name())))
+                        .withForm(table.form(column.name()))
+                        .withOrigin(table.origin()))
                 .toList();
     }
 

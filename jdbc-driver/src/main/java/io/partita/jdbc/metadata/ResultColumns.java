@@ -3,11 +3,12 @@ package io.partita.jdbc.metadata;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.expression.PostgresqlText;
-import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.ValueForm;
 import java.math.BigDecimal;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class ResultColumns {
     private final List<ColumnDescription> descriptions;
     private final List<ColumnDescription> shown;
-    private final boolean hasForms;
+    private final BitSet withForms = new BitSet();
     private final TypeMapping mapping;
     private final ZoneId timeZone;
     private @Nullable Map<String, Integer> exact;
@@ -37,10 +38,13 @@ public final class ResultColumns {
     public ResultColumns(List<ColumnDescription> descriptions, TypeMapping mapping, ZoneId timeZone) {
         this.descriptions = descriptions;
         this.mapping = mapping;
-        this.hasForms = mapping.dialect().has(Meaning.POSTGRESQL_TEXT);
-        this.shown = hasForms
-                ? descriptions.stream().map(ColumnDescription::inItsForm).toList()
-                : descriptions;
+        List<ColumnDescription> columns = new ArrayList<>(descriptions.size());
+        for (ColumnDescription column : descriptions) {
+            boolean hasForm = mapping.hasForm(column);
+            columns.add(hasForm ? column.inItsForm() : column);
+            withForms.set(columns.size(), hasForm);
+        }
+        this.shown = columns;
         this.timeZone = timeZone;
     }
 
@@ -68,14 +72,14 @@ public final class ResultColumns {
 
     /** The text of a value of a column, or null if the dialect leaves it as it is stored. */
     public @Nullable String text(int column, AttributeValue value) {
-        return hasForms
+        return withForms.get(column)
                 ? PostgresqlText.of(value, get(column).type(), get(column).form(), this::timeZone)
                 : null;
     }
 
     /** A value that was read of a column, with the scale or the length that the dialect keeps. */
     public @Nullable Object padded(int column, @Nullable Object value) {
-        if (!hasForms) {
+        if (!withForms.get(column)) {
             return value;
         }
         ValueForm form = get(column).form();

@@ -39,9 +39,9 @@ public enum ConnectionProperty {
     SCAN_POLICY(
             "scanPolicy",
             "reject",
-            "reject|warn|allow",
+            "reject|auto|warn|allow",
             "What happens to a statement that would read a whole table: it is refused above scanLimitUnits, runs with a"
-                    + " warning, or runs."),
+                    + " warning, or runs; auto refuses only scans of document tables."),
     SCAN_LIMIT_UNITS(
             "scanLimitUnits",
             "10000",

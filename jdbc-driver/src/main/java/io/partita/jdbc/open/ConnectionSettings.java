@@ -17,6 +17,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A checked value for every connection property. Immutable. */
@@ -30,7 +31,8 @@ public final class ConnectionSettings {
             ConnectionProperty.WRITE_LOCKS,
             "true");
 
-    public static final ConnectionSettings DEFAULT = new ConnectionSettings(new EnumMap<>(ConnectionProperty.class));
+    public static final ConnectionSettings DEFAULT =
+            new ConnectionSettings(new EnumMap<>(ConnectionProperty.class), () -> false);
 
     private final Dialect dialect;
 
@@ -41,7 +43,10 @@ public final class ConnectionSettings {
     private final @Nullable ZoneId timeZone;
     private final long queryTimeout;
 
-    private ConnectionSettings(Map<ConnectionProperty, String> values) {
+    private final BooleanSupplier isOnEngine;
+
+    private ConnectionSettings(Map<ConnectionProperty, String> values, BooleanSupplier isOnEngine) {
+        this.isOnEngine = isOnEngine;
         this.values = values;
         this.dialect = Dialect.valueOf(
                 values.getOrDefault(ConnectionProperty.DIALECT, ConnectionProperty.DIALECT.defaultValue())
@@ -49,7 +54,8 @@ public final class ConnectionSettings {
         this.typeMapping = new TypeMapping(
                 text(ConnectionProperty.COMPLEX_TYPES).equals("native"),
                 text(ConnectionProperty.NUMBER_TYPE).equals("numeric"),
-                dialect);
+                dialect,
+                (int) number(ConnectionProperty.EDITION));
         String zone = text(ConnectionProperty.TIME_ZONE);
         this.timeZone = zone.isEmpty() ? null : ZoneId.of(zone);
         this.queryTimeout = number(ConnectionProperty.QUERY_TIMEOUT);
@@ -67,15 +73,42 @@ public final class ConnectionSettings {
     public ConnectionSettings with(ConnectionProperty property, String value) throws SQLException {
         Map<ConnectionProperty, String> changed = new EnumMap<>(values);
         changed.put(property.current(), property.checked(value));
-        return new ConnectionSettings(changed);
+        return new ConnectionSettings(changed, isOnEngine);
+    }
+
+    /** These settings for a store, which is asked whether it is Partita's engine only if a default depends on that. */
+    public ConnectionSettings on(BooleanSupplier isEngine) {
+        return new ConnectionSettings(values, isEngine);
     }
 
     public String text(ConnectionProperty property) {
-        return values.getOrDefault(
-                property.current(),
-                dialect.has(Meaning.STRICT_STATEMENTS)
-                        ? STRICT.getOrDefault(property, property.defaultValue())
-                        : property.defaultValue());
+        String value = values.get(property.current());
+        return value == null ? defaultOf(property) : value;
+    }
+
+    /** A cache serves no strong reads. Those cost twice the units, so the limit of scans doubles where the edition asks for them. */
+    private String defaultOf(ConnectionProperty property) {
+        boolean isStrict = dialect.has(Meaning.STRICT_STATEMENTS);
+        if (isStrict && STRICT.containsKey(property)) {
+            return STRICT.get(property);
+        }
+        return switch (property) {
+            case WRITE_LOCKS -> String.valueOf(hasEngineDefaults());
+            case CONSISTENT_READS -> String.valueOf(!is(ConnectionProperty.CACHE) && hasEngineDefaults());
+            case SCAN_POLICY ->
+                !isSet(ConnectionProperty.SCAN_LIMIT_UNITS) && hasEngineDefaults() ? "auto" : property.defaultValue();
+            case SCAN_LIMIT_UNITS ->
+                !isStrict && !isSet(ConnectionProperty.CONSISTENT_READS) && is(ConnectionProperty.CONSISTENT_READS)
+                        ? String.valueOf(2 * Long.parseLong(property.defaultValue()))
+                        : property.defaultValue();
+            default -> property.defaultValue();
+        };
+    }
+
+    private boolean hasEngineDefaults() {
+        return Meaning.ENGINE_DEFAULTS.holdsIn(dialect, (int) number(ConnectionProperty.EDITION))
+                && !text(ConnectionProperty.LIMITS).equals("amazon")
+                && isOnEngine.getAsBoolean();
     }
 
     /** Whether a property was given a value, which may be its default. */

@@ -1,7 +1,10 @@
 package io.partita.jdbc.value;
 
+import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.type.ColumnDescription;
+import io.partita.planner.model.type.SqlType;
 
 /**
  * The choices that a connection has in how the types of the language appear in JDBC.
@@ -9,11 +12,19 @@ import io.partita.planner.model.session.SessionOptions;
  * @param nativeDocuments whether maps, lists and sets are OTHER and ARRAY rather than JSON text
  * @param numeric whether exact numbers are NUMERIC rather than DECIMAL
  */
-public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptions.Dialect dialect) {
+public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptions.Dialect dialect, int edition) {
     public static final TypeMapping DEFAULT = new TypeMapping(false, false);
 
     public TypeMapping(boolean nativeDocuments, boolean numeric) {
-        this(nativeDocuments, numeric, SessionOptions.Dialect.SQL);
+        this(nativeDocuments, numeric, SessionOptions.Dialect.SQL, 1);
+    }
+
+    /** Whether the values of a column have the text, the scale and the type of number that PostgreSQL gives them. */
+    public boolean hasForm(ColumnDescription column) {
+        return dialect.has(Meaning.POSTGRESQL_TEXT)
+                || (column.isOfSqlTables()
+                        && Meaning.POSTGRESQL_TEXT.holdsOnSqlTables(dialect, edition)
+                        && (column.certainType() == SqlType.NUMBER || PostgresqlText.isCommon(column)));
     }
 
     /** Whether a string in a JSON column is read with its quotes; not in PartiQL, which writes text unchanged. */

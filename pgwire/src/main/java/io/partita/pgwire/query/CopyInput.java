@@ -76,7 +76,8 @@ final class CopyInput extends InputStream {
         List<ColumnDescription> columns = plan.columns().stream()
                 .map(name -> new ColumnDescription(
                                 name, table.column(name).map(Column::type).orElse(SqlType.ANY), table.name(), name)
-                        .withForm(table.form(name)))
+                        .withForm(table.form(name))
+                        .withOrigin(table.origin()))
                 .toList();
         return new BinaryCopy(
                 this, shapes.ofCopy(columns), new ParameterValues(Arguments.of(List.of(), Instant.EPOCH, execution)));

@@ -39,6 +39,7 @@ public final class ClientSettings {
 
     private final DirectConnection connection;
     private final CostRules costs;
+    private final SessionOptions ofOperator;
     private final UnaryOperator<SessionOptions> grant;
 
     private final Map<String, String> reported = new HashMap<>();
@@ -51,6 +52,7 @@ public final class ClientSettings {
         this.connection = connection;
         this.costs = costs;
         this.grant = grant;
+        this.ofOperator = connection.options();
     }
 
     /** Applies the settings of the client's first message, to which RESET returns. */
@@ -80,7 +82,7 @@ public final class ClientSettings {
     public SessionOptions options() {
         SessionOptions now = connection.options();
         if (!Objects.equals(now, asked)) {
-            granted = costs.applyTo(grant.apply(now));
+            granted = costs.applyTo(grant.apply(now), ofOperator);
         }
         // Equal options may be another object, which the next call then recognizes at once.
         asked = now;

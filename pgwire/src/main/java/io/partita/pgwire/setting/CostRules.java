@@ -9,6 +9,8 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.WorkLimits;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /** The operator's rules for what the sessions of a listener may cost. Safe to share between threads. */
@@ -37,7 +39,12 @@ public final class CostRules {
         this.spentAt = nanoClock.getAsLong();
     }
 
-    SessionOptions applyTo(SessionOptions options) {
+    /** Another edition has other defaults for scans, which must not be looser than those that the operator has given. */
+    SessionOptions applyTo(SessionOptions asked, SessionOptions given) {
+        SessionOptions options = allowsLoosening
+                ? asked
+                : asked.withScanPolicy(Collections.min(List.of(asked.scanPolicy(), given.scanPolicy())))
+                        .withScanLimitUnits(Math.min(asked.scanLimitUnits(), given.scanLimitUnits()));
         return options.withWork(new WorkLimits(
                 options.work().maxSpillBytes(),
                 options.work().maxRecursionDepth(),

@@ -113,7 +113,8 @@ public final class ViewDefinitionBinder {
         if (!create.isTemporary() && views.tables().stream().anyMatch(StoredNames::isTemporary)) {
             throw invalid("a stored view cannot read a temporary table; write CREATE TEMPORARY VIEW", name.position());
         }
-        String mark = edition > 1 && views.ofEdition().contains(stored) ? View.markOf(edition) : "";
+        int needed = views.ofEdition().getOrDefault(stored, 1);
+        String mark = needed > 1 ? View.markOf(needed) : "";
         List<String> columns = create.columns().stream().map(Identifier::text).toList();
         NameCase nameCase = existing == null ? NameCase.of(name) : existing.nameCase();
         View view = new View(
@@ -250,7 +251,7 @@ public final class ViewDefinitionBinder {
     public static String portableStatement(View view, SqlCatalog catalog) {
         Binding binding = outsideStatements(catalog);
         new ViewBinder(binding, ViewQueryBinder::bind).bind(view, Position.NONE, List.of());
-        boolean needsMark = view.edition() == 1 && binding.views().ofEdition().contains(view.name());
+        boolean needsMark = view.edition() == 1 && binding.views().ofEdition().containsKey(view.name());
         return (needsMark ? view.rewritten(View.markOf(1) + view.query(), view.tables(), null) : view).statement();
     }
 

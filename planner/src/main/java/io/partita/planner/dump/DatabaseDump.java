@@ -59,9 +59,10 @@ public record DatabaseDump<E extends Exception>(
                 .filter(settings::containsKey)
                 .map(name -> "ALTER DATABASE IF EMPTY SET " + name + " = " + literal(settings.get(name)))
                 .toList());
-        // The connection that loads the script is older than those settings.
+        // The script names each meaning of edition 3 that it needs. That edition would give them to older tables and
+        // rules too.
         String edition = settings.get(DatabaseSettings.EDITION);
-        writeStatements(edition == null ? List.of() : List.of("SET edition = " + literal(edition)));
+        writeStatements(edition == null ? List.of() : List.of("SET edition = 2"));
         writeStatements(schema.beforeRows());
         if (hasRows) {
             writeRows(schema.tables());

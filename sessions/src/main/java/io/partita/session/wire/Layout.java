@@ -39,11 +39,6 @@ record Layout(int newest, Map<Class<?>, List<Member>> types) {
                         .toList());
     }
 
-    /** Adds a revision in which only the range of a value grows. */
-    Layout reaching(int revision) {
-        return new Layout(Math.max(newest, revision), types);
-    }
-
     /** Adds a member to a type that earlier revisions have. */
     Layout adding(int revision, Class<?> type, String name, @Nullable Object substitute) {
         return appending(revision, type, List.of(new Member(name, revision, substitute)));

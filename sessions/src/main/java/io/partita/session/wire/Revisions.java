@@ -144,8 +144,9 @@ final class Revisions {
             .with(Payload.Outline.class, "catalog")
             .adding(3, Failure.class, "constraint", null)
             .with(BrokenConstraint.class, "name table parts duplicate")
-            .reaching(THIRD_EDITION)
-            .adding(4, BrokenConstraint.class, "detail", "");
+            .adding(4, BrokenConstraint.class, "detail", "")
+            .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)
+            .adding(4, SessionOptions.ScanPolicy.class, "AUTO", SessionOptions.ScanPolicy.REJECT);
 
     private Revisions() {}
 }

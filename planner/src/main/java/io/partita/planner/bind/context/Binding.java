@@ -127,10 +127,29 @@ public record Binding(
      * @param difference null if the statement is not known to have another result
      */
     public boolean dependsOn(Meaning meaning, @Nullable String difference) {
-        if (!views.isEmpty() && (has(meaning) || options.precedes(meaning))) {
-            views.ofEdition().add(views.names().get(views.names().size() - 1));
+        if (has(meaning) || options.precedes(meaning)) {
+            noteInView(meaning, has(meaning));
         }
         return (difference == null || !views.isEmpty()) ? has(meaning) : hasOrWarns(meaning, difference);
+    }
+
+    /** Whether SQL tables have a meaning. Ask only where it changes the result, because a view is then marked with its edition. */
+    public boolean hasOnSqlTables(Meaning meaning) {
+        boolean holds = options.hasOnSqlTables(meaning);
+        if (!has(meaning)) {
+            noteInView(meaning, holds);
+        }
+        return holds;
+    }
+
+    private void noteInView(Meaning meaning, boolean holds) {
+        if (!views.isEmpty()) {
+            views.ofEdition()
+                    .merge(
+                            views.names().get(views.names().size() - 1),
+                            holds ? meaning.firstEdition(options.dialect()) : 1,
+                            Math::max);
+        }
     }
 
     /** The table or view of this name, as {@link SqlCatalog#named} finds it. Warns if its schema record cannot be read. */
@@ -191,10 +210,19 @@ public record Binding(
 
     /** The same for a part of the text that is written in another dialect. */
     public Binding in(SessionOptions.Dialect dialect) {
+        return in(options.withDialect(dialect));
+    }
+
+    /** The same for a part of the text that has the meanings of another edition. */
+    public Binding inEdition(int edition) {
+        return in(options.withEdition(edition));
+    }
+
+    private Binding in(SessionOptions others) {
         return new Binding(
                 text,
                 catalog,
-                options.withDialect(dialect),
+                others,
                 parameters,
                 literals,
                 views,

@@ -5,6 +5,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param tables grows as the statement is bound; shared by all levels
  * @param derived the views that have turned out to be derived tables; shared, too
  * @param opened all views so far; shared, too
- * @param ofEdition the views whose query has another meaning in another edition
+ * @param ofEdition the views whose query has another meaning in another edition, each with the first edition that gives it its own
  * @param traced receives the form of each expression of the outermost view; usually null
  */
 public record OpenViews(
@@ -26,17 +27,17 @@ public record OpenViews(
         Set<String> tables,
         Set<String> derived,
         Set<String> opened,
-        Set<String> ofEdition,
+        Map<String, Integer> ofEdition,
         @Nullable Map<Expression, ValueForm> traced) {
     /** The most views that read each other. */
     static final int MAX_DEPTH = 16;
 
     public static OpenViews none() {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), null);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), null);
     }
 
     public static OpenViews tracing(Map<Expression, ValueForm> forms) {
-        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), forms);
+        return new OpenViews(List.of(), new TreeSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(), forms);
     }
 
     /**

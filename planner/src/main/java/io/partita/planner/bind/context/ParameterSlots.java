@@ -2,6 +2,9 @@ package io.partita.planner.bind.context;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.planner.model.error.QueryErrorCode;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.RequiredType;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ParameterDescription;
@@ -10,12 +13,13 @@ import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of one statement, and what its text says of them. */
 public final class ParameterSlots {
     private static final ParameterDescription UNKNOWN =
-            new ParameterDescription(SqlType.ANY, null, false, null, false, null);
+            new ParameterDescription(SqlType.ANY, null, false, null, false, null, null);
 
     private final List<ParameterDescription> descriptions = new ArrayList<>();
 
@@ -49,7 +53,7 @@ public final class ParameterSlots {
             descriptions.add(UNKNOWN);
         }
         if (spreads) {
-            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null, false, null));
+            describe(parameter.index(), new ParameterDescription(SqlType.ANY, null, true, null, false, null, null));
         }
         return new Scalar.Argument(parameter.index(), spreads);
     }
@@ -68,7 +72,13 @@ public final class ParameterSlots {
             describe(
                     argument.slot(),
                     new ParameterDescription(
-                            type, attribute, known.spreads(), known.operator(), known.keepsText(), known.suggested()));
+                            type,
+                            attribute,
+                            known.spreads(),
+                            known.operator(),
+                            known.keepsText(),
+                            known.suggested(),
+                            known.conversion()));
         }
     }
 
@@ -84,7 +94,8 @@ public final class ParameterSlots {
                             known.spreads(),
                             operator,
                             known.keepsText(),
-                            known.suggested()));
+                            known.suggested(),
+                            known.conversion()));
         }
     }
 
@@ -100,7 +111,8 @@ public final class ParameterSlots {
                             known.spreads(),
                             known.operator(),
                             true,
-                            known.suggested()));
+                            known.suggested(),
+                            known.conversion()));
         }
     }
 
@@ -118,8 +130,33 @@ public final class ParameterSlots {
                             known.spreads(),
                             known.operator(),
                             known.keepsText(),
-                            type));
+                            type,
+                            known.conversion()));
         }
+    }
+
+    /** Notes the type to which the values of a parameter are converted. One that stands in several places has one type. */
+    public void require(Expression.Parameter parameter, UnaryOperator<AttributeValue> conversion) {
+        ParameterDescription known = descriptions.get(parameter.index());
+        if (known.conversion() instanceof RequiredType before
+                && conversion instanceof RequiredType type
+                && before.family() != type.family()) {
+            throw new QueryException(
+                    QueryErrorCode.TYPE_MISMATCH,
+                    "this parameter has to be " + before.family().words() + " in one place, and "
+                            + type.family().words() + " in another; cast it",
+                    parameter.position());
+        }
+        describe(
+                parameter.index(),
+                new ParameterDescription(
+                        known.type(),
+                        known.attribute(),
+                        known.spreads(),
+                        known.operator(),
+                        known.keepsText(),
+                        known.suggested(),
+                        conversion));
     }
 
     private void describe(int index, ParameterDescription description) {

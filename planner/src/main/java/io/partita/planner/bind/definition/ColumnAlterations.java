@@ -278,7 +278,7 @@ final class ColumnAlterations {
         binder.checkLabels(slot, type.position());
         ColumnScope former = new ColumnScope(draft.name, draft.before.columns());
 
-        ExpressionBinder values = new ExpressionBinder(draft.binding.fixed(), former);
+        ExpressionBinder values = draft.expressions(former);
         slot.computed = using.map(former::unqualified)
                 .map(values::bind)
                 .orElse(

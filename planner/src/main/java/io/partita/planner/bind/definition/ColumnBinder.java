@@ -11,9 +11,9 @@ import io.partita.parser.syntax.Position;
 import io.partita.parser.syntax.Statement.ColumnDeclaration;
 import io.partita.parser.syntax.TypeName;
 import io.partita.planner.bind.context.Binding;
-import io.partita.planner.bind.expression.DialectBinder;
 import io.partita.planner.bind.expression.EnumOperands;
 import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.bind.expression.StoredExpressions;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.column.ColumnRules;
@@ -126,7 +126,7 @@ final class ColumnBinder {
     /** The column with a default, which is tried now so that no INSERT fails of it. */
     ColumnDefinition withDefault(ColumnDefinition column, Expression value) {
         String text = TypesInRules.withoutUserTypes(
-                StatementFormatter.formatOperand(new DialectBinder(binding, null).stored(value)),
+                StatementFormatter.formatOperand(new StoredExpressions(binding, null).stored(value)),
                 binding,
                 value.position());
         if (text.length() > LONGEST_DEFAULT) {

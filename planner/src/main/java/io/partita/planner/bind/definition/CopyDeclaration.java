@@ -61,7 +61,9 @@ final class CopyDeclaration {
                 .toList();
         SqlTable source = source();
         List<Integer> key = source == null ? List.of() : key(source, columns);
-        if (!key.isEmpty() && binding.hasOrWarns(Meaning.COPIES_WITHOUT_KEYS, "CREATE TABLE … AS copies no key")) {
+        if (!key.isEmpty()
+                && (binding.hasOrWarns(Meaning.COPIES_WITHOUT_KEYS, "CREATE TABLE … AS copies no key")
+                        || (source.isSqlTable() && binding.hasOnSqlTables(Meaning.COPIES_WITHOUT_KEYS)))) {
             key = List.of();
         }
         boolean isDocument = !key.isEmpty() && !source.isSqlTable();
@@ -179,7 +181,9 @@ final class CopyDeclaration {
     }
 
     private String computed(ColumnDescription column) {
-        if (!binding.has(Meaning.TYPED_NUMBERS)) {
+        if (!(column.isOfSqlTables()
+                ? binding.hasOnSqlTables(Meaning.TYPED_NUMBERS)
+                : binding.has(Meaning.TYPED_NUMBERS))) {
             return column.certainType().sqlName();
         } else if (column.form().equals(ValueForm.REAL)) {
             return "REAL";

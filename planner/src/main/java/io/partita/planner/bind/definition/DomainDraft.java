@@ -9,6 +9,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ResolvedType;
 import io.partita.planner.model.catalog.NameMatch;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.Domain;
@@ -54,6 +55,7 @@ final class DomainDraft {
             free = name + "_check" + number;
         }
         TableDraft table = new TableDraft(binding, name);
+        table.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
         table.columns.add(new TableDraft.Slot(column, null));
         put(
                 clause.name().orElse(new Identifier(free, true, clause.position())),

@@ -148,7 +148,7 @@ final class TableDeclaration {
         draft.options.putIfAbsent(NameCase.TAG, NameCase.of(statement.table()).text());
         if (only(KeyRole.PARTITION_KEY) == null) {
             draft.options.put(TableTraits.KIND_TAG, TableTraits.SQL);
-            if (draft.binding.has(Meaning.STRICT_TABLES)) {
+            if (draft.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {
                 draft.options.putIfAbsent(TableTraits.COLUMNS_TAG, TableTraits.CLOSED);
                 if (draft.binding.catalog().capabilities().hasGate()) {
                     draft.options.putIfAbsent(GatedTables.OPTION, GatedTables.ALWAYS);
@@ -209,7 +209,7 @@ final class TableDeclaration {
                     .toList();
         } else if (sort != null) {
             throw withoutKey();
-        } else if (mayBeImplied && !draft.binding.has(Meaning.STRICT_TABLES)) {
+        } else if (mayBeImplied && !draft.binding.hasOnSqlTables(Meaning.STRICT_TABLES)) {
             implyKey();
         }
     }

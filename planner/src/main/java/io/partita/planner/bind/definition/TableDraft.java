@@ -13,6 +13,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.StoredExpressions;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.Ordering;
@@ -291,6 +292,12 @@ final class TableDraft {
                 name, hasJson ? known.stream().map(Column::withJsonType).toList() : known);
     }
 
+    /** A binder for expressions of the columns of this table. Those of a document table keep the meanings of edition 2. */
+    ExpressionBinder expressions(ColumnScope scope) {
+        boolean keepsMeanings = !isSqlTable() && binding.options().hasOnSqlTables(Meaning.MATCHED_TYPES);
+        return new ExpressionBinder((keepsMeanings ? binding.inEdition(2) : binding).fixed(), scope);
+    }
+
     /**
      * An expression of a rule as the text that is stored.
      *
@@ -299,7 +306,7 @@ final class TableDraft {
     String text(Expression written, boolean isCondition, boolean isStored) {
         ColumnScope scope = scope();
         Expression expression = scope.unqualified(written);
-        ExpressionBinder binder = new ExpressionBinder(binding.fixed(), scope);
+        ExpressionBinder binder = expressions(scope);
         Scalar bound = isCondition ? binder.condition(expression) : binder.bind(expression);
         if (varies(bound, isStored)) {
             throw Refusal.invalid(
@@ -309,7 +316,9 @@ final class TableDraft {
         }
         return RuleText.renamed(
                 TypesInRules.withoutUserTypes(
-                        StatementFormatter.format(binder.dialect().stored(expression)), binding, expression.position()),
+                        StatementFormatter.format(new StoredExpressions(binder.binding(), scope).stored(expression)),
+                        binding,
+                        expression.position()),
                 scope::name);
     }
 

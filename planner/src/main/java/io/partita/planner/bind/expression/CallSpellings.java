@@ -95,7 +95,8 @@ record CallSpellings(Binding binding, @Nullable Scope scope) {
     private boolean isTable(Identifier name) {
         SqlTable table = scope.tableOfStar(name);
         return table != null
-                && (scope.tableCalled(name) != null || (table.isSqlTable() && binding.has(Meaning.DECLARED_NAMES)));
+                && (scope.tableCalled(name) != null
+                        || (table.isSqlTable() && binding.hasOnSqlTables(Meaning.DECLARED_NAMES)));
     }
 
     /** The name of a SQL table stands for all its columns, also those that an item lacks. */

@@ -148,4 +148,9 @@ public record ColumnScope(String tableName, List<Column> columns, Predicate<Stri
         throw BindingRefusals.invalid(
                 "this expression reads one row, and cannot have a subquery", expression.position());
     }
+
+    @Override
+    public boolean hasOnlySqlTables() {
+        return true;
+    }
 }

@@ -23,6 +23,7 @@ import io.partita.planner.model.type.EnumType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -138,18 +139,27 @@ public final class CommonType {
     Scalar call(ScalarFunction function, List<Expression> written, List<Scalar> operands) {
         List<Integer> places = resultPlaces(function, operands.size());
         List<Scalar> results = places.stream().map(operands::get).toList();
+        List<Expression> ofResults = resultPlaces(function, written.size()).stream()
+                .map(written::get)
+                .toList();
         results.stream()
                 .filter(result -> !isOpen(result))
                 .findFirst()
                 .ifPresent(typed ->
                         results.forEach(result -> documents.expressions().suggest(result, typed)));
         if (documents.expressions().binding().has(Meaning.STRICT_TYPES)) {
-            List<Expression> ofResults = resultPlaces(function, written.size()).stream()
-                    .map(written::get)
-                    .toList();
             requireLabels(ofResults, results);
             documents.expressions().strict().requireCommon(ofResults, results);
         }
+        List<Scalar> matched = new ArrayList<>(operands);
+        Iterator<Scalar> chosen =
+                documents.expressions().matched().chosen(ofResults, results).iterator();
+        places.forEach(place -> matched.set(place, chosen.next()));
+        return choice(function, matched, places);
+    }
+
+    private Scalar choice(ScalarFunction function, List<Scalar> operands, List<Integer> places) {
+        List<Scalar> results = places.stream().map(operands::get).toList();
         boolean isExtreme =
                 function.symbol().equals("GREATEST") || function.symbol().equals("LEAST");
         OrderedDocuments ordered = documents.expressions().orderedDocuments();

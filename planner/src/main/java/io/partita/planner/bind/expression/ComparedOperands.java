@@ -50,7 +50,24 @@ public final class ComparedOperands {
     }
 
     /** Brings values and the columns of a subquery to types and spellings that can be compared. */
-    public TimeComparison.WithQuery withQuery(List<Scalar> operands, BoundRelation.Query query) {
+    public TimeComparison.WithQuery withQuery(
+            List<Expression> written, List<Scalar> operands, BoundRelation.Query query) {
+        List<Scalar> values = new ArrayList<>();
+        List<ColumnDescription> columns = new ArrayList<>();
+        List<@Nullable UnaryOperator<Scalar>> casts = new ArrayList<>();
+        for (int place = 0; place < operands.size(); place++) {
+            ColumnDescription column = query.columns().get(place);
+            MatchedTypes.WithColumn matched =
+                    expressions.matched().compared(written.get(place), operands.get(place), column);
+            SqlType cast = matched.castOfColumn();
+            values.add(matched.value());
+            columns.add(cast == null ? column : new ColumnDescription(column.label(), cast, null, null));
+            casts.add(cast == null ? null : value -> Conversions.castOf(value, cast));
+        }
+        return inOneSpelling(values, new BoundRelation.Query(TimeComparison.outputs(query.relation(), casts), columns));
+    }
+
+    private TimeComparison.WithQuery inOneSpelling(List<Scalar> operands, BoundRelation.Query query) {
         List<Scalar> values = new ArrayList<>();
         List<@Nullable UnaryOperator<Scalar>> columns = new ArrayList<>();
         for (Scalar operand : operands) {
@@ -76,15 +93,21 @@ public final class ComparedOperands {
         if (bound.stream().anyMatch(expressions.orderedDocuments()::applies)) {
             return expressions.orderedDocuments().compared(of(written, bound));
         }
-        return types.enums().ordered(of(written, bound), types.enums().among(bound));
+        List<Scalar> compared = of(written, bound);
+        expressions.matched().requireOrdered(written, bound);
+        return types.enums().ordered(compared, types.enums().among(bound));
     }
 
-    public List<Scalar> of(List<Expression> written, List<Scalar> bound) {
+    public List<Scalar> of(List<Expression> written, List<Scalar> given) {
+        if (types.enums().among(given) == null) {
+            expressions.strict().requireRelated(written, given, QueryErrorCode.UNKNOWN_FUNCTION);
+        }
+        List<Scalar> bound = expressions.matched().compared(written, given);
         EnumType enumType = types.enums().among(bound);
         if (enumType != null && bound.stream().noneMatch(each -> types.of(each) == SqlType.LIST)) {
             return types.enums().compared(enumType, written, bound, expressions.binding());
         }
-        expressions.strict().requireRelated(written, bound, QueryErrorCode.UNKNOWN_FUNCTION);
+
         boolean hasText = bound.stream()
                 .anyMatch(each ->
                         !each.isConstant() && (types.of(each) == SqlType.ANY || types.of(each) == SqlType.STRING));

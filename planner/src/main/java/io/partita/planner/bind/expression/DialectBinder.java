@@ -3,14 +3,10 @@ package io.partita.planner.bind.expression;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
-import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
-import io.partita.planner.bind.context.Literals;
-import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.column.ColumnRule;
-import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.dialect.DialectOperand;
 import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryException;
@@ -18,13 +14,13 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.IntervalStyle;
+import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.function.FunctionLibrary;
 import io.partita.planner.model.function.Signature;
 import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.SessionOptions.Dialect;
 import io.partita.planner.model.system.CatalogFunction;
 import io.partita.planner.model.type.CatalogForm;
 import io.partita.planner.model.type.ColumnDescription;
@@ -35,7 +31,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of expressions whose meaning depends on the dialect. */
@@ -52,15 +47,20 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
             "JSONB_BUILD_ARRAY");
     private static final Pattern DECIMAL = Pattern.compile("[-+ ]*\\d*[.eE][-+\\deE]*");
 
+    /** Whether a value has a meaning, by its dialect or by its tables. */
+    boolean has(Meaning meaning, Scalar value) {
+        return binding.has(meaning)
+                || (new ScalarTypes(scope).areOfSqlTables(List.of(value)) && binding.hasOnSqlTables(meaning));
+    }
+
     /** {@code 2.50} keeps its scale, and {@code 2.0} is no whole number. */
     Scalar literal(Expression written, AttributeValue value) {
         Expression unsigned = written instanceof Expression.Signed signed ? signed.operand() : written;
-        boolean losesForm = binding.has(Meaning.TYPED_NUMBERS)
-                && unsigned instanceof Expression.NumberLiteral number
+        boolean losesForm = unsigned instanceof Expression.NumberLiteral number
                 && value instanceof AttributeValue.NumberValue stored
                 && (number.value().scale() != Math.max(0, stored.value().scale())
                         || hasPointOrExponent(number.position()));
-        return losesForm
+        return losesForm && has(Meaning.TYPED_NUMBERS, new Scalar.Constant(value))
                 ? new Scalar.Constant(
                         value,
                         null,
@@ -265,64 +265,26 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
             return CatalogFunction.text(value, ofCatalog, binding.catalog());
         }
         if (!binding.has(Meaning.POSTGRESQL_TEXT)) {
-            return value;
+            return new ScalarTypes(scope).areOfSqlTables(List.of(value)) ? textOnSqlTables(value) : value;
         }
         return padding(value) > 0
                 ? DialectOperand.UNPADDED.of(value)
                 : DialectFunction.textOf(styled(value), new ScalarTypes(scope).describe("", value));
     }
 
+    /** Gives a decimal or a time the text that other databases give it, in the dialect {@code sql}. */
+    private Scalar textOnSqlTables(Scalar value) {
+        Scalar typed = binding.parameters().typed(value);
+        ColumnDescription column = new ScalarTypes(scope).describe("", typed);
+        Scalar text = PostgresqlText.isCommon(column) ? DialectFunction.textOf(typed, column) : typed;
+        return !text.equals(typed) && binding.hasOnSqlTables(Meaning.POSTGRESQL_TEXT) ? text : value;
+    }
+
     /** Prepares a scalar for its assignment to a column. */
     public Scalar assigned(Scalar value, ColumnRule column) {
-        return column.isSqlText() && new ScalarTypes(scope).of(value) != SqlType.STRING ? text(value) : value;
-    }
-
-    /** Binds a call of {@link RuleText#DIALECT_SWITCH}, or returns null for any other. */
-    @Nullable
-    Scalar switched(Expression.FunctionCall call) {
-        return call.name().text().equalsIgnoreCase(RuleText.DIALECT_SWITCH)
-                        && call.arguments().size() == 1
-                        && call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()))
-                ? new ExpressionBinder(binding.in(Dialect.POSTGRESQL), scope)
-                        .bind(call.arguments().get(0))
-                : null;
-    }
-
-    /** The expression as a table stores it. It names its dialect only if that matters, so that older drivers read all others. */
-    public Expression stored(Expression written) {
-        Position at = written.position();
-        return binding.options().dialect() == Dialect.SQL || meansTheSameInSql(written)
-                ? written
-                : Expression.FunctionCall.of(new Identifier(RuleText.DIALECT_SWITCH, false, at), List.of(written), at);
-    }
-
-    private boolean meansTheSameInSql(Expression written) {
-        Scalar meant = new ExpressionBinder(binding.fixed(), scope).bind(written);
-        Binding sql = new Binding(
-                binding.text(),
-                binding.catalog(),
-                binding.options().withDialect(Dialect.SQL),
-                new ParameterSlots(),
-                Literals.FIXED);
-        try {
-            return areAlike(meant, new ExpressionBinder(sql, scope).bind(written));
-        } catch (QueryException refused) {
-            return false;
+        if (!column.isSqlText() || new ScalarTypes(scope).of(value) == SqlType.STRING) {
+            return value;
         }
-    }
-
-    private static boolean areAlike(Scalar left, Scalar right) {
-        if (left instanceof Scalar.Constant json && json.type() == SqlType.JSON && right.isConstant()) {
-            return json.value().equals(right.evaluate(Row.EMPTY, Arguments.NONE));
-        } else if (left instanceof Scalar.Call one && right instanceof Scalar.Call two) {
-            return one.function().symbol().equals(two.function().symbol())
-                    && one.operands().size() == two.operands().size()
-                    && IntStream.range(0, one.operands().size())
-                            .allMatch(place -> areAlike(
-                                    one.operands().get(place), two.operands().get(place)));
-        }
-        return (left instanceof Scalar.Constant one && right instanceof Scalar.Constant two)
-                ? one.value().equals(two.value())
-                : left.equals(right);
+        return binding.has(Meaning.POSTGRESQL_TEXT) ? text(value) : textOnSqlTables(text(value));
     }
 }

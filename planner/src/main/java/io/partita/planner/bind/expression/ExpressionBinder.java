@@ -123,6 +123,10 @@ public final class ExpressionBinder {
         return new StrictTypes(this);
     }
 
+    public MatchedTypes matched() {
+        return new MatchedTypes(this);
+    }
+
     public DocumentOperands documents() {
         return new DocumentOperands(this);
     }
@@ -224,7 +228,7 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.FunctionCall call && RowText.is(call)) {
             return new RowText(this, scope).bind(call.arguments().get(0));
         } else if (expression instanceof Expression.FunctionCall call) {
-            Scalar switched = dialect().switched(call);
+            Scalar switched = new StoredExpressions(binding, scope).switched(call);
             return switched == null
                     ? ofCatalog().result(call, functions.bind(new CallSpellings(binding, scope).meant(call)))
                     : switched;
@@ -313,6 +317,14 @@ public final class ExpressionBinder {
         return types.of(value) == SqlType.LIST && (types.attribute(value) == null || declaredType(value) != null);
     }
 
+    /** Whether subscripts of a value count from 1. In the dialect {@code sql}, the type LIST stays that of PartiQL. */
+    public boolean countsFromOne(Scalar value) {
+        return isSqlArray(value)
+                && (binding.has(Meaning.ARRAYS_FROM_ONE)
+                        || (types.forms().of(value).element() != null
+                                && dialect().has(Meaning.ARRAYS_FROM_ONE, value)));
+    }
+
     private void warnOfSubscript(Scalar base, PathStep step) {
         if (Subscripts.mayCountFromOne(step) && isSqlArray(base)) {
             binding.warnings().add(Subscripts.warning((Expression.IndexStep) step));
@@ -341,6 +353,10 @@ public final class ExpressionBinder {
         } else if (expression instanceof Expression.StepInto step) {
             Scalar base = bind(step.base());
             if (NestedForm.of(step.base()) == null) {
+                Scalar element = new StepBinder(this, scope).afterArray(base, step.steps());
+                if (element != null) {
+                    return element;
+                }
                 warnOfSubscript(base, step.steps().get(0));
             }
             return scope == null ? PathSteps.stepInto(base, step.steps()) : scope.stepInto(base, step.steps());

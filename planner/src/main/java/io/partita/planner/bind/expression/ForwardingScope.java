@@ -105,4 +105,9 @@ public abstract class ForwardingScope implements Scope {
     public DocumentPlace place(Scalar leaf) {
         return scope.place(leaf);
     }
+
+    @Override
+    public boolean hasOnlySqlTables() {
+        return scope.hasOnlySqlTables();
+    }
 }

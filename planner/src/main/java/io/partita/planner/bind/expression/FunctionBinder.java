@@ -41,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,9 @@ public final class FunctionBinder {
     /** The functions of text that PostgreSQL also has for bytes. */
     private static final Set<String> OF_BYTES =
             Set.of("CHAR_LENGTH", "SUBSTRING", "OVERLAY", "TRIM", "LTRIM", "RTRIM", "POSITION");
+
+    /** The functions whose purpose is to make a time of a text or a number. */
+    private static final Pattern READS_TIME = Pattern.compile("TO_.*|DATE|TIME|TIMESTAMP");
 
     private final Binding binding;
     private final ExpressionBinder expressions;
@@ -119,7 +123,9 @@ public final class FunctionBinder {
         }
         if (named.isNow()) {
             Scalar now = new Scalar.Now(SqlType.valueOf(named.signature().result()));
-            return binding.has(Meaning.TRANSACTION_TIME) ? ClockReading.named(name, now) : now;
+            return ClockReading.named(name, now).equals(now) || !binding.hasOnSqlTables(Meaning.TRANSACTION_TIME)
+                    ? now
+                    : ClockReading.named(name, now);
         }
         if (named.operator() instanceof LibraryFunction function) {
             return bind(call, function);
@@ -445,10 +451,20 @@ public final class FunctionBinder {
                                         ? expressions.dialect().json(bound)
                                         : bound);
             case "BOOLEAN" -> expressions.coercion().truth(argument, bound);
+            case "TIMESTAMP" ->
+                expressions
+                        .coercion()
+                        .named(
+                                argument,
+                                READS_TIME.matcher(signature.name()).matches()
+                                        ? bound
+                                        : expressions.coercion().time(argument, bound));
+            case "STRING" ->
+                expressions.coercion().named(argument, expressions.coercion().text(argument, bound));
             default -> expressions.coercion().named(argument, bound);
         };
         binding.parameters().expect(argument, parameter.expected(), null);
-        SqlType type = ScalarTypes.certain(operand);
+        SqlType type = expressions.matched().certainType(operand, parameter);
         if (!parameter.mayBe(type)) {
             throw new QueryException(
                     QueryErrorCode.TYPE_MISMATCH,

@@ -8,6 +8,7 @@ import io.partita.planner.model.expression.Conversions;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.SourceName;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.TypeFamily;
 import io.partita.planner.model.type.ValueOrigin;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,8 @@ public final class OperandCoercion {
     }
 
     /** Prepares an operand that has to be a number. A literal that is none is left for the caller to refuse. */
-    Scalar number(Expression written, Scalar operand) {
+    Scalar number(Expression written, Scalar given) {
+        Scalar operand = expressions.matched().operand(written, given, TypeFamily.NUMBER);
         if (types.origin(operand) == ValueOrigin.NUMBERS_AND_LITERALS) {
             return Conversions.castOf(operand, SqlType.NUMBER);
         }
@@ -54,8 +56,22 @@ public final class OperandCoercion {
         return mayBeText && !isInAssignment() ? Coercion.NUMBER.of(named) : named;
     }
 
+    /** Prepares an operand that has to be text. Documents stand for their text. */
+    Scalar text(Expression written, Scalar operand) {
+        TypeFamily own = TypeFamily.of(types.of(operand));
+        return own == TypeFamily.DOCUMENT ? operand : expressions.matched().operand(written, operand, TypeFamily.TEXT);
+    }
+
+    /** Prepares an operand that has to be a date or a time. A function checks its constants by itself. */
+    Scalar time(Expression written, Scalar operand) {
+        return operand.isConstant() || types.of(operand).isTemporal()
+                ? operand
+                : expressions.matched().operand(written, operand, TypeFamily.TIMESTAMP);
+    }
+
     /** Prepares an operand that has to be a truth value. */
-    public Scalar truth(Expression written, Scalar operand) {
+    public Scalar truth(Expression written, Scalar given) {
+        Scalar operand = expressions.matched().operand(written, given, TypeFamily.BOOLEAN);
         if (mayHoldFlag(written, operand)) {
             return Coercion.FLAG.of(operand);
         }

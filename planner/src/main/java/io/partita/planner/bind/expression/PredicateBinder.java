@@ -293,8 +293,8 @@ final class PredicateBinder {
 
     private Scalar like(Like like) {
         List<Scalar> operands = new ArrayList<>();
-        operands.add(expressions.bind(like.operand()));
-        operands.add(expressions.bind(like.pattern()));
+        operands.add(expressions.coercion().text(like.operand(), expressions.bind(like.operand())));
+        operands.add(expressions.coercion().text(like.pattern(), expressions.bind(like.pattern())));
         binding.parameters().expect(like.pattern(), SqlType.STRING, null);
         expressions.searches().like(operands.get(0));
         like.escape()

@@ -87,6 +87,25 @@ public final class ScalarTypes {
                 : ValueOrigin.UNKNOWN;
     }
 
+    /** The origin of what is computed from some values, as far as their tables decide it. */
+    public ValueOrigin originOf(List<Scalar> values) {
+        return areOfSqlTables(values) ? ValueOrigin.SQL_TABLE : ValueOrigin.UNKNOWN;
+    }
+
+    /** Whether values follow the rules of SQL tables. Beside a document table, they have to read a SQL table and nothing else. */
+    boolean areOfSqlTables(List<Scalar> values) {
+        return scope != null
+                && (scope.hasOnlySqlTables()
+                        || (values.stream().noneMatch(value -> value.has(this::isOfOtherSource))
+                                && !values.stream().allMatch(Scalar::isConstant)));
+    }
+
+    private boolean isOfOtherSource(Scalar part) {
+        return (!(part instanceof Scalar.Call call) || call.operands().isEmpty())
+                && !part.isConstant()
+                && origin(part) != ValueOrigin.SQL_TABLE;
+    }
+
     /** The values that a call chooses from or steps into. */
     private static List<Scalar> sources(Scalar.Call call) {
         List<Scalar> operands = call.operands();
@@ -111,8 +130,9 @@ public final class ScalarTypes {
 
     /** The column of a result that a computed scalar is. */
     public ColumnDescription describe(String label, Scalar scalar) {
+        ValueOrigin origin = origin(scalar);
         return new ColumnDescription(label, of(scalar), null, null)
-                .withOrigin(origin(scalar))
+                .withOrigin(origin == ValueOrigin.UNKNOWN ? originOf(List.of(scalar)) : origin)
                 .withForm(forms().of(scalar));
     }
 

@@ -56,6 +56,11 @@ public interface Scope {
         return ValueForm.NONE;
     }
 
+    /** Whether it has a SQL table and no document table, so that its constants follow the rules of SQL tables too. */
+    default boolean hasOnlySqlTables() {
+        return false;
+    }
+
     /** Where the values of such a scalar come from. */
     default ValueOrigin valueOrigin(Scalar leaf) {
         return leaf instanceof Scalar.Attribute member

@@ -37,7 +37,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
                 && call.arguments().size() <= 3) {
             return computed(call);
         } else if (!expressions.binding().has(Meaning.JSON_VALUES)) {
-            return null;
+            return ofArray(written);
         } else if (written instanceof Expression.Cast cast) {
             return Arrows.isOfKey(cast)
                     ? expressions.bind(cast.operand())
@@ -56,6 +56,29 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             return steps(base, into.steps());
         }
         return expressions.orArray(written) instanceof PathExpression path ? path(path) : null;
+    }
+
+    /** In the dialect {@code sql}, only a subscript right after a column may be that of an array. */
+    private @Nullable Scalar ofArray(Expression written) {
+        if (scope == null
+                || !(written instanceof PathExpression path)
+                || path.steps().stream().limit(2).noneMatch(PathStep::isSubscript)
+                || !(expressions.orArray(written) instanceof PathExpression)) {
+            return null;
+        }
+        int names = path.steps().get(0).isSubscript() ? 0 : 1;
+        if (!(path.steps().get(names) instanceof IndexStep)) {
+            return null;
+        }
+        return afterArray(
+                expressions.bind(new PathExpression(path.root(), path.steps().subList(0, names), path.position())),
+                path.steps().subList(names, path.steps().size()));
+    }
+
+    /** Binds the steps after a value, or returns null unless they begin with a subscript that counts from 1. */
+    @Nullable
+    Scalar afterArray(Scalar base, List<PathStep> steps) {
+        return steps.get(0).isSubscript() && isArray(base) ? steps(base, steps) : null;
     }
 
     private @Nullable Scalar path(PathExpression path) {
@@ -134,7 +157,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
             }
             throw new QueryException(
                     QueryErrorCode.SYNTAX,
-                    "only an array in the dialect postgresql has slices; use ARRAY_SLICE, which counts from 1",
+                    "only an array in edition 3 or in the dialect postgresql has slices; use ARRAY_SLICE, which counts from 1",
                     call.name().position());
         }
         return operands.size() == 2 ? element(operands.get(0), operands.get(1)) : call("ARRAY_SLICE", operands);
@@ -174,8 +197,7 @@ record StepBinder(ExpressionBinder expressions, @Nullable Scope scope) {
     }
 
     private boolean isArray(Scalar value) {
-        return expressions.binding().has(Meaning.ARRAYS_FROM_ONE)
-                && (expressions.isSqlArray(value) || isElement(value));
+        return isElement(value) || expressions.countsFromOne(value);
     }
 
     private static Scalar call(String name, List<Scalar> operands) {

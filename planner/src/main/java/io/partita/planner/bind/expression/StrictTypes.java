@@ -149,9 +149,12 @@ public record StrictTypes(ExpressionBinder expressions) {
 
     /** Refuses a cast between a number and a time. */
     void requireCast(Expression.Cast cast, Scalar value, SqlType target) {
-        SqlType source = applies() ? type(value) : SqlType.ANY;
-        if ((family(source) == SqlType.NUMBER && target.isTemporal())
-                || (source.isTemporal() && family(target) == SqlType.NUMBER)) {
+        boolean isOfSqlTables = expressions.types().areOfSqlTables(List.of(value));
+        SqlType source =
+                applies() ? type(value) : isOfSqlTables ? expressions.types().of(value) : SqlType.ANY;
+        boolean isUndefined = (family(source) == SqlType.NUMBER && target.isTemporal())
+                || (source.isTemporal() && family(target) == SqlType.NUMBER);
+        if (isUndefined && (applies() || expressions.binding().hasOnSqlTables(Meaning.MATCHED_TYPES))) {
             throw new QueryException(
                             QueryErrorCode.TYPE_MISMATCH,
                             source.sqlName() + " cannot be cast to " + target.sqlName()

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Chooses whole, decimal or binary arithmetic by the types of the operands, as PostgreSQL does. In other dialects, each method returns its scalar. */
+/** Chooses whole, decimal or binary arithmetic by the types of the operands, as PostgreSQL does. Other dialects have only a part of {@link #typed}, on SQL tables. */
 public record TypedNumbers(ExpressionBinder expressions) {
     private static final Scalar ONE = constant(1);
 
@@ -34,13 +34,32 @@ public record TypedNumbers(ExpressionBinder expressions) {
 
     /** The operation that stands for an operator or a function of exact numbers. */
     Scalar typed(Scalar exact) {
-        if (!applies() || !(exact instanceof Scalar.Call call)) {
+        if (!(exact instanceof Scalar.Call call)) {
             return exact;
         }
-        List<Scalar> operands = call.operands();
         String name = call.function() instanceof ScalarFunctions operator
                 ? operator.name()
                 : call.function().symbol();
+        if (applies()) {
+            return typed(call, name);
+        }
+        Scalar typed =
+                expressions.types().areOfSqlTables(call.operands()) && isCommon(call, name) ? typed(call, name) : call;
+        return !typed.equals(call) && expressions.binding().hasOnSqlTables(Meaning.TYPED_NUMBERS) ? typed : call;
+    }
+
+    /** Whether H2 and DuckDB compute it as PostgreSQL does. They differ in the quotients and functions of exact numbers. */
+    private boolean isCommon(Scalar.Call call, String name) {
+        return switch (name) {
+            case "PLUS", "MINUS", "TIMES", "NEGATE", "ABS" -> true;
+            case "DIVIDE" -> call.operands().stream().map(this::form).anyMatch(ValueForm::isFloating);
+            case "SQRT", "EXP", "LN", "POWER" -> takesDoubles(call.operands());
+            default -> false;
+        };
+    }
+
+    private Scalar typed(Scalar.Call call, String name) {
+        List<Scalar> operands = call.operands();
         return switch (name) {
             case "PLUS", "MINUS", "TIMES", "DIVIDE" -> arithmetic(call, FloatOperator.valueOf(name));
             case "NEGATE", "ABS" -> inRange(call);

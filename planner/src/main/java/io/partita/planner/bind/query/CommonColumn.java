@@ -7,6 +7,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.expression.CommonType;
 import io.partita.planner.bind.expression.DialectBinder;
+import io.partita.planner.bind.expression.MatchedTypes;
 import io.partita.planner.bind.expression.StrictTypes;
 import io.partita.planner.bind.expression.TypedNumbers;
 import io.partita.planner.model.dialect.TypedInput;
@@ -69,6 +70,11 @@ final class CommonColumn {
                         .equals(first))) {
             return first;
         }
+        boolean isOfSqlTables = typed.stream().anyMatch(ColumnDescription::isOfSqlTables)
+                && typed.stream().allMatch(column -> column.isOfSqlTables() || column.table() == null);
+        if (isOfSqlTables) {
+            MatchedTypes.requireOneFamily(typed, binding, position);
+        }
         boolean isStrict = binding.has(Meaning.STRICT_TYPES);
         if (isStrict) {
             requireFit(texts, typed, position);
@@ -94,7 +100,9 @@ final class CommonColumn {
                 .withOrigin(
                         isMixed
                                 ? ValueOrigin.NUMBERS_AND_LITERALS
-                                : isJson ? ValueOrigin.JSON_MEMBER : ValueOrigin.UNKNOWN);
+                                : isJson
+                                        ? ValueOrigin.JSON_MEMBER
+                                        : isOfSqlTables ? ValueOrigin.SQL_TABLE : ValueOrigin.UNKNOWN);
     }
 
     private static void requireFit(List<AttributeValue> texts, List<ColumnDescription> typed, Position position) {

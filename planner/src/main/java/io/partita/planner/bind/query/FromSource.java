@@ -21,6 +21,7 @@ import io.partita.planner.model.names.OtherAttributes;
 import io.partita.planner.model.names.StatementNames;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,6 +104,9 @@ abstract sealed class FromSource {
         return DocumentPlace.UNKNOWN;
     }
 
+    /** The origins of the tables that it is known to read. */
+    abstract Stream<ValueOrigin> origins();
+
     /** All columns that are known, for a star. */
     abstract List<Integer> all();
 
@@ -128,6 +132,11 @@ abstract sealed class FromSource {
             this.index = index;
             this.position = position;
             this.scope = new TableScope(binding, table, name);
+        }
+
+        @Override
+        Stream<ValueOrigin> origins() {
+            return Stream.of(table.origin());
         }
 
         TableScope scope() {
@@ -244,6 +253,11 @@ abstract sealed class FromSource {
             this.scope = scope;
         }
 
+        @Override
+        Stream<ValueOrigin> origins() {
+            return Stream.of(scope.table().origin());
+        }
+
         /** What is needed of an item. */
         List<Scalar> outputs() {
             return used.stream().map(view.scalars()::get).toList();
@@ -312,6 +326,13 @@ abstract sealed class FromSource {
             this.star = star;
             this.columns = List.copyOf(columns);
             this.shown = List.copyOf(shown);
+        }
+
+        @Override
+        Stream<ValueOrigin> origins() {
+            return columns.stream()
+                    .filter(column -> column.table() != null || column.isOfSqlTables())
+                    .map(ColumnDescription::origin);
         }
 
         @Override

@@ -223,7 +223,8 @@ final class GroupBinder {
                                 bound,
                                 () -> new BoundField.Grouped(keys.size() + column),
                                 new ColumnDescription("", type(bound.function(), bound.operands()), null, null)
-                                        .withForm(types.forms().of(bound.function(), bound.operands())),
+                                        .withForm(types.forms().of(bound.function(), bound.operands()))
+                                        .withOrigin(types.originOf(bound.operands())),
                                 call));
     }
 
@@ -380,7 +381,8 @@ final class GroupBinder {
                     grouped,
                     () -> grouped,
                     new ColumnDescription("", types.of(scalar), null, null)
-                            .withForm(types.forms().of(scalar)),
+                            .withForm(types.forms().of(scalar))
+                            .withOrigin(types.originOf(List.of(scalar))),
                     written(scalar));
         }
         if (scalar instanceof Scalar.Column column && scope.isOfRow(column)) {

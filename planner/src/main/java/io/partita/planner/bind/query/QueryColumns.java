@@ -18,6 +18,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.plan.RowNode.SortTerm;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
 import java.util.List;
@@ -129,5 +130,10 @@ final class QueryColumns implements Scope {
     @Override
     public boolean knows(Identifier name) {
         return ViewOutputs.find(query.columns(), name).isPresent();
+    }
+
+    @Override
+    public boolean hasOnlySqlTables() {
+        return query.columns().stream().allMatch(ColumnDescription::isOfSqlTables);
     }
 }

@@ -66,6 +66,8 @@ final class RelationScope implements Scope {
     private final boolean isImplied;
     private @Nullable PathExpression correlation;
     private boolean isHidden;
+    private boolean hasSqlRows;
+    private boolean hasDocumentRows;
     private int readsFromWithin;
     private final List<FromSource> sources = new ArrayList<>();
     private final List<Field> fields = new ArrayList<>();
@@ -134,6 +136,10 @@ final class RelationScope implements Scope {
             }
         }
         sources.add(source);
+        source.origins().forEach(origin -> {
+            hasSqlRows |= origin == ValueOrigin.SQL_TABLE;
+            hasDocumentRows |= origin == ValueOrigin.UNKNOWN;
+        });
     }
 
     List<FromSource> sources() {
@@ -454,7 +460,9 @@ final class RelationScope implements Scope {
             String column = NameClash.qualifiedColumn(path).text();
             String message = variable + " has no column or member " + column + "; write " + variable
                     + " alone, or name its column: AS " + variable + " (" + column + ")";
-            if (binding.has(Meaning.DECLARED_NAMES)) {
+            if (hasOnlySqlTables()
+                    ? binding.hasOnSqlTables(Meaning.DECLARED_NAMES)
+                    : binding.has(Meaning.DECLARED_NAMES)) {
                 throw new QueryException(QueryErrorCode.UNKNOWN_COLUMN, message, path.position());
             }
             binding.warnings().add(new Execution.Warning(Execution.Warning.UNKNOWN_NAME, message));
@@ -828,5 +836,10 @@ final class RelationScope implements Scope {
         return nearest(name).orElse(null) instanceof FromSource.OfTable table
                 ? table.scope().table()
                 : null;
+    }
+
+    @Override
+    public boolean hasOnlySqlTables() {
+        return !hasDocumentRows && (hasSqlRows || (outer != null && outer.hasOnlySqlTables()));
     }
 }

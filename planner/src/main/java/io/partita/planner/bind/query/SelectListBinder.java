@@ -172,7 +172,8 @@ public final class SelectListBinder {
                                 column.name(),
                                 column.origin() == Column.Origin.SAMPLED)
                         .required(table.requires(column.name()))
-                        .withForm(table.form(column.name())))
+                        .withForm(table.form(column.name()))
+                        .withOrigin(table.origin()))
                 .toList();
     }
 }

@@ -93,7 +93,7 @@ final class SubqueryBinder {
                             bound.get(place),
                             query.columns().get(place));
         }
-        TimeComparison.WithQuery compared = expressions.compared().withQuery(bound, query);
+        TimeComparison.WithQuery compared = expressions.compared().withQuery(operands, bound, query);
         Scalar field = scope.field(new BoundField.In(compared.operands(), compared.relation()), SqlType.BOOLEAN, in);
         return in.negated() ? new Scalar.Call(ScalarFunctions.NOT, List.of(field)) : field;
     }
@@ -106,7 +106,7 @@ final class SubqueryBinder {
                 .requireRelated(quantified.left(), operand, query.columns().get(0));
         TimeComparison.WithQuery compared = Objects.requireNonNullElseGet(
                 expressions.types().enums().ordered(operand, query),
-                () -> expressions.compared().withQuery(List.of(operand), query));
+                () -> expressions.compared().withQuery(List.of(quantified.left()), List.of(operand), query));
         return scope.field(
                 new BoundField.Quantified(
                         compared.operands().get(0),

@@ -126,6 +126,7 @@ final class WindowBinder {
                 place,
                 () -> new BoundField.Windowed(before(group) + inGroup),
                 new ColumnDescription("", type, null, null)
+                        .withOrigin(expressions.types().originOf(place.call().operands()))
                         .withForm(expressions
                                 .types()
                                 .forms()

@@ -268,7 +268,8 @@ public final class TableScope implements Scope {
                         attribute,
                         column(attribute).isEmpty())
                 .required(table.requires(attribute))
-                .withForm(table.form(attribute));
+                .withForm(table.form(attribute))
+                .withOrigin(table.origin());
     }
 
     @Override
@@ -286,5 +287,10 @@ public final class TableScope implements Scope {
         return leaf instanceof Scalar.Attribute attribute
                 ? DocumentPlace.in(table, attribute.path())
                 : DocumentPlace.UNKNOWN;
+    }
+
+    @Override
+    public boolean hasOnlySqlTables() {
+        return table.isSqlTable();
     }
 }

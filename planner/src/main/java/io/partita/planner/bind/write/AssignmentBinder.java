@@ -54,7 +54,7 @@ final class AssignmentBinder {
 
     List<Assignment> bind(List<? extends UpdateClause> clauses) {
         List<Assignment> assignments = new ArrayList<>(clauses.size());
-        List<? extends UpdateClause> ofPaths = binding.has(Meaning.ARRAYS_FROM_ONE)
+        List<? extends UpdateClause> ofPaths = binding.hasOnSqlTables(Meaning.ARRAYS_FROM_ONE)
                 ? new SubscriptAssignments(targets, expressions).toWholeColumns(clauses)
                 : clauses;
         DocumentEdits edits = new DocumentEdits(this::path, written -> value(written, expressions), expressions);

@@ -10,7 +10,7 @@ import io.partita.parser.syntax.Statement.OnConflict;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
 import io.partita.planner.bind.expression.ColumnScope;
-import io.partita.planner.bind.expression.DialectBinder;
+import io.partita.planner.bind.expression.StoredExpressions;
 import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.NameMatch;
 import io.partita.planner.model.catalog.SqlTable;
@@ -119,7 +119,7 @@ final class ConflictTargets {
                 .collect(Collectors.toSet());
         // The index may have been made in the dialect of this statement, or in the dialect sql.
         List<TableConstraint.Unique> matching = Stream.of(
-                        conflict.parts().stream().map(new DialectBinder(binding, columns)::stored),
+                        conflict.parts().stream().map(new StoredExpressions(binding, columns)::stored),
                         conflict.parts().stream())
                 .map(parts -> bound.apply(parts.map(StatementFormatter::format)))
                 .map(parts -> uniques.stream()

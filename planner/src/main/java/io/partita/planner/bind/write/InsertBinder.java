@@ -30,6 +30,7 @@ import io.partita.planner.model.catalog.DefinitionText;
 import io.partita.planner.model.catalog.ShapedText;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableTraits;
+import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.column.IdentityColumn;
 import io.partita.planner.model.column.RowDefaults;
@@ -47,6 +48,7 @@ import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.session.Execution.Warning;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -108,7 +110,7 @@ public final class InsertBinder {
                             + " itself",
                     written.table().position());
         } else if (source instanceof InsertRows rows
-                && (isOfView || (table.isSqlTable() && binding.has(Meaning.INSERT_BY_POSITION)))) {
+                && (isOfView || (table.isSqlTable() && binding.hasOnSqlTables(Meaning.INSERT_BY_POSITION)))) {
             return new InsertRows(
                     target.filled(rows.columns(), rows.rows().get(0).elements().size(), rows.position()),
                     rows.rows(),
@@ -272,6 +274,17 @@ public final class InsertBinder {
     /** An attribute to write, and where it is named. */
     private record InsertedColumn(String name, Position position) {}
 
+    /** A number for a text column keeps the zeros that it is written with. */
+    private Scalar value(Expression written, ColumnRule column) {
+        return column.isSqlText()
+                        && written instanceof Expression.NumberLiteral number
+                        && binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
+                        && values.bind(written) instanceof Scalar.Constant constant
+                ? new Scalar.Constant(
+                        constant.value(), null, ValueForm.decimal(number.value().scale()))
+                : values.bindValue(written);
+    }
+
     private Scalar item(List<InsertedColumn> columns, List<Expression> row, Position position) {
         checkOnce(columns);
         List<Scalar> operands = new ArrayList<>(columns.size() * 2);
@@ -286,9 +299,10 @@ public final class InsertBinder {
             }
             AssignedValueBinder.tryLiteral(row.get(i), rules.of(name), binding);
             Scalar value = values.ofCatalog()
-                    .assigned(values.bindValue(row.get(i)), rules.of(name).type());
+                    .assigned(value(row.get(i), rules.of(name)), rules.of(name).type());
             expect(row.get(i), name);
             checkKey(name, row.get(i), value);
+            values.matched().requireAssignable(row.get(i), value, rules.of(name));
             value = AssignedValueBinder.time(
                     values,
                     row.get(i),

@@ -10,6 +10,8 @@ import io.partita.planner.bind.bound.BoundStatement;
 import io.partita.planner.bind.bound.OpenStar;
 import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.BindingRefusals;
+import io.partita.planner.bind.expression.ExpressionBinder;
+import io.partita.planner.bind.expression.MatchedTypes;
 import io.partita.planner.bind.query.QueryBinder;
 import io.partita.planner.bind.query.RelationBinder;
 import io.partita.planner.bind.query.SelectListBinder;
@@ -119,6 +121,12 @@ final class InsertQueryBinder {
     private WritePlan ofColumns(Plan.Reading query, @Nullable OpenStar star) {
         List<String> attributes = attributes(query.columns(), star);
         expectValues(source.query().body(), attributes);
+        ColumnRules rules = ColumnRules.of(put.table().definition());
+        MatchedTypes matched = new ExpressionBinder(binding, null).matched();
+        for (int place = 0; place < attributes.size(); place++) {
+            matched.requireAssignable(
+                    source.position(), query.columns().get(place).certainType(), rules.of(attributes.get(place)));
+        }
         WritePlan.Put each = each(attributes, query.columns(), put.defaults().without(attributes));
         return new WritePlan.PutEach(
                 each, source.columns().isEmpty() ? query.revealed() : query, attributes, namesTable());

@@ -60,7 +60,7 @@ final class InsertTargets {
         List<String> byName = columns.stream()
                 .map(column -> find(column).map(Column::name).orElse(column.label()))
                 .toList();
-        boolean isByPosition = table.isSqlTable() && binding.has(Meaning.INSERT_BY_POSITION);
+        boolean isByPosition = table.isSqlTable() && binding.hasOnSqlTables(Meaning.INSERT_BY_POSITION);
         if (!isByPosition && goesByName(fixed, byName, star != null)) {
             warnIfPositionsDiffer(fixed, star != null);
             return byName;

@@ -14,6 +14,7 @@ import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.table.TableScope;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.names.UnsampledName.Use;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.SqlType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,8 +50,9 @@ record SubscriptAssignments(TableScope targets, ExpressionBinder expressions) {
         PathExpression path = new PathExpression(
                 set.path().root(), steps.subList(0, names), set.path().position());
         Scalar column = targets.resolve(path, Use.ASSIGNED);
-        boolean isJson = expressions.types().of(column) == SqlType.JSON;
-        if (!isJson && !expressions.isSqlArray(column)) {
+        boolean isJson = expressions.types().of(column) == SqlType.JSON
+                && expressions.binding().has(Meaning.JSON_VALUES);
+        if (!isJson && !expressions.countsFromOne(column)) {
             return false;
         } else if (part.value() instanceof Expression.MissingLiteral
                 && !part.subscripts().isEmpty()) {

@@ -110,7 +110,10 @@ public record TableAnalysis(SqlCatalog catalog, ReadContext context, InstantSour
         double spent = context.execution().tally().consumed().readUnits();
         double budget =
                 options.maxReadUnits() > 0 ? Math.min(BUDGET_UNITS, options.maxReadUnits() - spent) : BUDGET_UNITS;
-        if (!isOfAll || TableTraits.scanPolicy(table.definition()).orElse(options.scanPolicy()) != ScanPolicy.REJECT) {
+        if (!isOfAll
+                || TableTraits.scanPolicy(table.definition())
+                                .orElse(options.scanPolicy().on(table.isSqlTable()))
+                        != ScanPolicy.REJECT) {
             return budget;
         } else if (spent >= options.scanLimitUnits()) {
             throw new QueryException(

@@ -79,7 +79,8 @@ public final class ReturnedRows {
         List<ColumnDescription> columns = new ArrayList<>();
         types.forEach((name, type) -> columns.add(new ColumnDescription(name, type, table.name(), name)
                 .required(table.primaryKey().contains(name))
-                .withForm(table.form(name))));
+                .withForm(table.form(name))
+                .withOrigin(table.origin())));
         return columns;
     }
 }

@@ -17,6 +17,7 @@ import io.partita.planner.model.entity.Entity;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
+import io.partita.planner.model.type.ValueOrigin;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +155,11 @@ public record SqlTable(TableDescription description, List<Column> columns, Colle
     /** Whether CREATE TABLE made it without PARTITION KEY. Every other table is a document table. */
     public boolean isSqlTable() {
         return TableTraits.isSqlTable(description.definition());
+    }
+
+    /** The origin of the values of its columns. */
+    public ValueOrigin origin() {
+        return isSqlTable() ? ValueOrigin.SQL_TABLE : ValueOrigin.UNKNOWN;
     }
 
     /** The form of the values of a column. */

@@ -46,7 +46,8 @@ public record StarColumns(List<ColumnDescription> columns, Set<String> names, Ma
     private static ColumnDescription describe(SqlTable table, String name, SqlType type) {
         return new ColumnDescription(name, type, table.name(), name)
                 .required(table.requiresInStar(name))
-                .withForm(table.form(name));
+                .withForm(table.form(name))
+                .withOrigin(table.origin());
     }
 
     /** These columns, and one for each other attribute of some items of the table. */

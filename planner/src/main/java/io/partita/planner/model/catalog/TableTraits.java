@@ -94,6 +94,10 @@ public final class TableTraits {
         return CLOSED.equals(table.tags().get(COLUMNS_TAG));
     }
 
+    public static boolean asksToBeOpen(TableDefinition table) {
+        return OPEN.equals(table.tags().get(COLUMNS_TAG));
+    }
+
     /** CREATE TABLE declares the key columns, and the protocol does not. */
     static boolean declaresKey(TableDefinition table) {
         List<ColumnDefinition> columns = table.columns();

@@ -23,12 +23,19 @@ public final class UsedDefinitions {
     private final Map<String, View> views = new HashMap<>();
     private final Map<String, UserType> types = new HashMap<>();
 
+    private boolean hasDocumentTable;
+
     public UsedDefinitions(SqlCatalog catalog) {
         this.catalog = catalog;
     }
 
     public void add(SqlTable table) {
         tables.put(table.name(), table);
+        hasDocumentTable |= !table.isSqlTable();
+    }
+
+    public boolean hasDocumentTable() {
+        return hasDocumentTable;
     }
 
     public void add(View view) {

@@ -5,6 +5,7 @@ import io.partita.parser.syntax.Position;
 import io.partita.planner.model.constraint.RuleText;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +67,9 @@ public record View(
 
     /** The dialect in which its query was written, and is read by every session. */
     public SessionOptions.Dialect dialect() {
-        return query.startsWith(POSTGRESQL) ? SessionOptions.Dialect.POSTGRESQL : SessionOptions.Dialect.SQL;
+        return query.startsWith(POSTGRESQL, editionMark().length())
+                ? SessionOptions.Dialect.POSTGRESQL
+                : SessionOptions.Dialect.SQL;
     }
 
     /** Begins the text of a query that has another meaning in another edition. A stored view of edition 1 needs none. */
@@ -76,20 +79,34 @@ public record View(
 
     /** The edition of the query at an offset of a statement: that of its mark, or else that of the session. */
     public static int editionAt(String statement, int offset, int session) {
-        return IntStream.of(1, 2)
+        int end = offset - (statement.startsWith(POSTGRESQL, offset - POSTGRESQL.length()) ? POSTGRESQL.length() : 0);
+        return editions()
                 .filter(edition -> statement.startsWith(
-                        markOf(edition), offset - markOf(edition).length()))
+                        markOf(edition), end - markOf(edition).length()))
                 .findFirst()
                 .orElse(session);
     }
 
     public int edition() {
-        return query.startsWith(markOf(2)) ? 2 : 1;
+        return editions()
+                .filter(edition -> query.startsWith(markOf(edition)))
+                .findFirst()
+                .orElse(1);
+    }
+
+    static IntStream editions() {
+        return IntStream.rangeClosed(1, Meaning.EDITION_OF_SQL_TABLES);
+    }
+
+    private String editionMark() {
+        return query.startsWith(markOf(edition())) ? markOf(edition()) : "";
     }
 
     /** Its query without the mark of its dialect. */
     public String writtenQuery() {
-        return query.startsWith(POSTGRESQL) ? withoutOption().substring(POSTGRESQL.length()) : withoutOption();
+        return dialect() == SessionOptions.Dialect.POSTGRESQL
+                ? withoutOption().substring(editionMark().length() + POSTGRESQL.length())
+                : withoutOption();
     }
 
     public boolean checksWrites() {

@@ -8,6 +8,7 @@ import io.partita.parser.syntax.Identifier;
 import io.partita.parser.syntax.Statement;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TemporaryView;
 import java.util.List;
@@ -46,9 +47,9 @@ public record ViewScript(String origin, String text, int edition) {
         }
         int begin = create.query().position().offset();
         SessionOptions.Dialect dialect = View.dialectAt(statement, begin, SessionOptions.Dialect.SQL);
-        String mark = dialect == SessionOptions.Dialect.SQL && View.editionAt(statement, begin, edition) > 1
-                ? View.markOf(2)
-                : "";
+        int own = View.editionAt(statement, begin, edition);
+        boolean needsMark = dialect == SessionOptions.Dialect.SQL ? own > 1 : own >= Meaning.EDITION_OF_SQL_TABLES;
+        String mark = needsMark ? View.markOf(own) : "";
         TemporaryView view = new TemporaryView(
                 create.view().text(),
                 create.columns().stream().map(Identifier::text).toList(),

@@ -40,9 +40,6 @@ public final class ViewTable {
     /** Stands for {@link View#POSTGRESQL} in the store. It is no SQL, so a driver that lacks the dialect refuses the view and gives it no other meaning. */
     private static final String STORED_POSTGRESQL = "DIALECT postgresql: ";
 
-    /** Likewise, a client that knows no editions fails to parse the view, and cannot misread it. */
-    private static final String STORED_EDITION = "EDITION 2: ";
-
     private ViewTable() {}
 
     /**
@@ -162,7 +159,22 @@ public final class ViewTable {
 
     private static AttributeValue storedQuery(View view) {
         return AttributeValue.of(withPrefix(
-                withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL), View.markOf(2), STORED_EDITION));
+                withPrefix(view.query(), View.POSTGRESQL, STORED_POSTGRESQL),
+                View.markOf(view.edition()),
+                storedEdition(view.edition())));
+    }
+
+    /** A client that lacks the edition fails to parse this mark, and so cannot misread the view. */
+    private static String storedEdition(int edition) {
+        return "EDITION " + edition + ": ";
+    }
+
+    private static String query(String stored) {
+        String query = withPrefix(stored, STORED_POSTGRESQL, View.POSTGRESQL);
+        for (int edition : View.editions().toArray()) {
+            query = withPrefix(query, storedEdition(edition), View.markOf(edition));
+        }
+        return query;
     }
 
     private static String withPrefix(String text, String former, String other) {
@@ -187,10 +199,7 @@ public final class ViewTable {
                         name.value(),
                         nameCase(item),
                         names(item.get(COLUMNS)),
-                        withPrefix(
-                                withPrefix(query.value(), STORED_POSTGRESQL, View.POSTGRESQL),
-                                STORED_EDITION,
-                                View.markOf(2)),
+                        query(query.value()),
                         names(item.get(TABLES)),
                         madeAt(item),
                         item.get(FAULT) == null ? null : text(item, FAULT),

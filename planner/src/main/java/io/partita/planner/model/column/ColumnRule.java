@@ -15,6 +15,7 @@ import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.IntervalStyle;
 import io.partita.planner.model.expression.JsonCoercion;
 import io.partita.planner.model.expression.PlainSpellings;
+import io.partita.planner.model.expression.PostgresqlText;
 import io.partita.planner.model.expression.Row;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarText;
@@ -110,7 +111,7 @@ public final class ColumnRule {
         return new ColumnRule(column, type, Role.PLAIN, true, null, null);
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 
@@ -127,6 +128,11 @@ public final class ColumnRule {
     /** Whether an index finds its values by their spelling, or may do so later. */
     public boolean needsOneSpelling() {
         return isOfSqlTable || role == Role.INDEX_KEY;
+    }
+
+    /** Whether it is a date or a time of a SQL table. */
+    public boolean isSqlTime() {
+        return isOfSqlTable && type.isTemporal();
     }
 
     /** How values are stored; null if any type may be. */
@@ -270,7 +276,8 @@ public final class ColumnRule {
     /** Prepares a value of a query's column. */
     AttributeValue ofColumn(AttributeValue value, ColumnDescription source, Arguments arguments) {
         if (isSqlText()
-                && arguments.has(Meaning.POSTGRESQL_TEXT)
+                && (arguments.has(Meaning.POSTGRESQL_TEXT)
+                        || (PostgresqlText.isCommon(source) && arguments.hasOnSqlTables(Meaning.POSTGRESQL_TEXT)))
                 && Truth.isKnown(value)
                 && source.certainType() != SqlType.ANY
                 && source.certainType() != SqlType.JSON) {

@@ -34,6 +34,9 @@ public final class RuleText {
     /** {@code POSTGRESQL(a / b)} reads its argument in that dialect. Tables store their expressions in the dialect {@code sql}. */
     public static final String DIALECT_SWITCH = "POSTGRESQL";
 
+    /** Stands around an expression that only edition 3 gives its meaning. */
+    public static final String EDITION_SWITCH = "EDITION_3";
+
     private RuleText() {}
 
     /** A name as a statement must have it: in double quotes unless it is plain and not reserved. */
@@ -120,5 +123,13 @@ public final class RuleText {
         }
         Operands.of(expression).forEach(operand -> roots.addAll(roots(operand)));
         return roots;
+    }
+
+    /** Whether a call only names the dialect or the edition of its argument. */
+    public static boolean isSwitch(Expression.FunctionCall call) {
+        return (call.name().text().equalsIgnoreCase(DIALECT_SWITCH)
+                        || call.name().text().equalsIgnoreCase(EDITION_SWITCH))
+                && call.arguments().size() == 1
+                && call.equals(Expression.FunctionCall.of(call.name(), call.arguments(), call.position()));
     }
 }

@@ -198,6 +198,10 @@ public record Arguments(
         return execution != null && execution.options().dialect().has(meaning);
     }
 
+    public boolean hasOnSqlTables(Meaning meaning) {
+        return execution != null && execution.options().hasOnSqlTables(meaning);
+    }
+
     public boolean isInUtc() {
         return timeZone().normalized().equals(ZoneOffset.UTC);
     }

@@ -3,6 +3,7 @@ package io.partita.planner.model.expression;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.type.ArrayText;
+import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.Jsonb;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.ValueForm;
@@ -44,6 +45,12 @@ public final class PostgresqlText {
     private static final Pattern WHOLE_HOURS = Pattern.compile("T.*[-+]\\d\\d$");
 
     private PostgresqlText() {}
+
+    /** Whether H2 and DuckDB give the values of a column the same text: those are decimals and times. */
+    public static boolean isCommon(ColumnDescription column) {
+        SqlType type = column.inItsForm().certainType();
+        return type == SqlType.NUMBER || type == SqlType.TIME || type.isTimestamp();
+    }
 
     /** The text of a value in a column of a type, or null if it is the same as in the dialect {@code sql}. */
     public static @Nullable String of(AttributeValue value, SqlType type, ValueForm form, Supplier<ZoneId> zone) {

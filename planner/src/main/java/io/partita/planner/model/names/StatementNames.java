@@ -10,6 +10,7 @@ import io.partita.planner.model.catalog.Column;
 import io.partita.planner.model.catalog.MemberNames;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.catalog.TableSamples;
+import io.partita.planner.model.catalog.TableTraits;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Hidden;
@@ -47,6 +48,9 @@ public final class StatementNames {
 
     private final TableSamples samples;
     private final boolean closesSqlTables;
+    private final boolean followsTables;
+    private boolean hasSqlTable;
+    private boolean hasDocumentTable;
     private final boolean jsonHasArrows;
     private final MemberSlips members;
     private final Map<SampleKey, SqlTable> sampled = new HashMap<>();
@@ -66,7 +70,8 @@ public final class StatementNames {
     private record Mention(List<SqlTable> tables, Identifier name, Use use) {}
 
     public StatementNames(TableSamples samples, SessionOptions options) {
-        this.closesSqlTables = options.has(Meaning.DECLARED_NAMES);
+        this.closesSqlTables = options.hasOnSqlTables(Meaning.DECLARED_NAMES);
+        this.followsTables = !options.has(Meaning.DECLARED_NAMES);
         this.jsonHasArrows = options.has(Meaning.JSON_VALUES);
         this.members = new MemberSlips(samples, options);
         this.samples = samples;
@@ -169,7 +174,7 @@ public final class StatementNames {
         }
         if (needsOpenTable && tables.stream().allMatch(SqlTable::isClosed)) {
             throw describe(mention).refusalOfClosedTable();
-        } else if (needsOpenTable && closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
+        } else if (needsOpenTable && haveOnlyDeclaredNames(tables)) {
             throw describe(mention).refusalOfUndeclared();
         } else if (known.isEmpty()) {
             tables.forEach(table -> incomplete.put(table.name(), table));
@@ -209,6 +214,8 @@ public final class StatementNames {
     /** Records that the statement reads or writes a table. */
     public void noteTable(SqlTable table) {
         tableNames.add(StoredNames.shown(table.name()));
+        hasSqlTable |= table.isSqlTable();
+        hasDocumentTable |= !table.isSqlTable();
     }
 
     /**
@@ -274,9 +281,20 @@ public final class StatementNames {
 
     /** Refuses an unknown name before a dot, if the tables can have no undeclared attribute that it might mean. */
     public void refuseQualifier(List<SqlTable> tables, Identifier name) {
-        if (closesSqlTables && tables.stream().allMatch(SqlTable::isSqlTable)) {
+        if (haveOnlyDeclaredNames(tables)) {
             throw unknownTable(name);
         }
+    }
+
+    /** Where the rules follow the table, it may ask to be open, and a name without a table follows the others of the statement. */
+    private boolean haveOnlyDeclaredNames(List<SqlTable> tables) {
+        if (!closesSqlTables || !tables.stream().allMatch(SqlTable::isSqlTable)) {
+            return false;
+        }
+        return !followsTables
+                || (tables.isEmpty()
+                        ? hasSqlTable && !hasDocumentTable
+                        : tables.stream().noneMatch(table -> TableTraits.asksToBeOpen(table.definition())));
     }
 
     private static QueryException unknownTable(Identifier name) {

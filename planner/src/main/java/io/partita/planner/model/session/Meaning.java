@@ -1,5 +1,8 @@
 package io.partita.planner.model.session;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** A point in which dialects or editions differ. Code asks for one of these, and never for the name of a dialect or the number of an edition. */
 public enum Meaning {
     /** What Partita leaves out is refused with 0AP02, and not as a mistake in the statement. */
@@ -88,9 +91,28 @@ public enum Meaning {
     /** PostgreSQL's port refuses the name of a database that does not exist. */
     NAMED_DATABASES(Meaning.NEVER, 2),
     /** The catalog has PostgreSQL's types, and the information schema lists the same relations and sequences. */
-    EXACT_CATALOG(Meaning.NEVER, 2);
+    EXACT_CATALOG(Meaning.NEVER, 2),
+    /** A value beside one of another type is converted, or the statement fails. They are never just unequal. */
+    MATCHED_TYPES(Meaning.NEVER, Meaning.NEVER),
+    /** On Partita's engine, writes take locks, reads are strong and scans of SQL tables run, unless properties say otherwise. */
+    ENGINE_DEFAULTS(3, 3);
+
+    /** The first edition in which the rules follow the table. */
+    public static final int EDITION_OF_SQL_TABLES = 3;
 
     private static final int NEVER = Integer.MAX_VALUE;
+
+    /** SQL tables have these in both dialects of SQL. The dialect {@code sql} takes the parts on which PostgreSQL, H2 and DuckDB agree. */
+    private static final Set<Meaning> OF_SQL_TABLES = EnumSet.of(
+            MATCHED_TYPES,
+            TYPED_NUMBERS,
+            TRANSACTION_TIME,
+            ARRAYS_FROM_ONE,
+            POSTGRESQL_TEXT,
+            DECLARED_NAMES,
+            INSERT_BY_POSITION,
+            STRICT_TABLES,
+            COPIES_WITHOUT_KEYS);
 
     private final int inSql;
     private final int inPostgresql;
@@ -105,11 +127,21 @@ public enum Meaning {
         this.inPostgresql = inPostgresql;
     }
 
-    boolean holdsIn(SessionOptions.Dialect dialect, int edition) {
+    public boolean holdsIn(SessionOptions.Dialect dialect, int edition) {
         return switch (dialect) {
             case SQL -> edition >= inSql;
             case POSTGRESQL -> edition >= inPostgresql;
             case PARTIQL -> false;
         };
+    }
+
+    public boolean holdsOnSqlTables(SessionOptions.Dialect dialect, int edition) {
+        return holdsIn(dialect, edition)
+                || (edition >= EDITION_OF_SQL_TABLES && dialect.isSql() && OF_SQL_TABLES.contains(this));
+    }
+
+    /** The first edition in which a dialect that has this meaning got it. */
+    public int firstEdition(SessionOptions.Dialect dialect) {
+        return Math.min(dialect == SessionOptions.Dialect.SQL ? inSql : inPostgresql, EDITION_OF_SQL_TABLES);
     }
 }

@@ -100,8 +100,15 @@ public record SessionOptions(
     public enum ScanPolicy {
         /** It is refused if it would cost more than the limit, and runs with a warning otherwise. */
         REJECT,
+        /** As REJECT for a document table. A scan of a SQL table runs, and warns unless it is tiny. */
+        AUTO,
         WARN,
-        ALLOW
+        ALLOW;
+
+        /** What this policy of a session means for a table. */
+        public ScanPolicy on(boolean isSqlTable) {
+            return this == AUTO && !isSqlTable ? REJECT : this;
+        }
     }
 
     /** What happens to a name that is no column, and that no item has. */
@@ -114,6 +121,11 @@ public record SessionOptions(
 
     public boolean has(Meaning meaning) {
         return meaning.holdsIn(dialect, edition);
+    }
+
+    /** Whether SQL tables and their values have the meaning. */
+    public boolean hasOnSqlTables(Meaning meaning) {
+        return meaning.holdsOnSqlTables(dialect, edition);
     }
 
     /** Whether only the next edition has the meaning, so that a statement which depends on it has to warn. */

@@ -153,7 +153,7 @@ record PgDefault(SchemaObjects objects) {
 
     private String call(Expression.FunctionCall call, @Nullable PgType type, boolean isPretty) {
         String name = call.name().text();
-        if (name.equalsIgnoreCase(RuleText.DIALECT_SWITCH) && call.arguments().size() == 1) {
+        if (RuleText.isSwitch(call)) {
             return text(call.arguments().get(0), type, isPretty);
         }
         NamedFunction function = FunctionLibrary.find(name);

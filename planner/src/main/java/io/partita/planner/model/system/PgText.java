@@ -72,9 +72,7 @@ final class PgText {
                             ? ArrayText.element(text.value()).replace("'", "''")
                             : StatementFormatter.format(each))
                     .collect(Collectors.joining(",", "'{", "}'"));
-        } else if (parsed instanceof Expression.FunctionCall call
-                && call.name().text().equalsIgnoreCase(RuleText.DIALECT_SWITCH)
-                && call.arguments().size() == 1) {
+        } else if (parsed instanceof Expression.FunctionCall call && RuleText.isSwitch(call)) {
             return expression(StatementFormatter.format(call.arguments().get(0)), isPretty);
         }
         String text = LOWER_CASE_WORDS

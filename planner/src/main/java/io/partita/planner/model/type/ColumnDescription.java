@@ -101,6 +101,10 @@ public record ColumnDescription(
         return form.equals(ValueForm.NONE) ? ValueForm.of(certainType()) : form;
     }
 
+    public boolean isOfSqlTables() {
+        return origin == ValueOrigin.SQL_TABLE;
+    }
+
     /** Whether its values are JSON, or lie within JSON. */
     public boolean holdsJson() {
         return type == SqlType.JSON || origin == ValueOrigin.JSON_MEMBER;

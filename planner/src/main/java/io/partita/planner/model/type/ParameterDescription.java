@@ -1,5 +1,7 @@
 package io.partita.planner.model.type;
 
+import io.partita.engine.api.item.AttributeValue;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param operator the operator because of which NULL may not be bound to it, or null if it may
  * @param keepsText whether JSON text must reach the statement as text, because the statement restores its sets and binaries
  * @param suggested the name of the type that PostgreSQL would infer, where the statement takes others too
+ * @param conversion gives a value the type that the statement needs, or refuses it, before the statement begins
  */
 public record ParameterDescription(
         SqlType type,
@@ -18,4 +21,5 @@ public record ParameterDescription(
         boolean spreads,
         @Nullable String operator,
         boolean keepsText,
-        @Nullable String suggested) {}
+        @Nullable String suggested,
+        @Nullable UnaryOperator<AttributeValue> conversion) {}

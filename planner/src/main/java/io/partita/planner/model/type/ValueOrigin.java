@@ -10,5 +10,7 @@ public enum ValueOrigin {
     /** They were cast to CHAR(n), so blanks at the end of a compared constant do not count. */
     CHAR_CAST,
     /** They are numbers and quoted literals of a set operation or of VALUES, and one of the literals is no number. */
-    NUMBERS_AND_LITERALS
+    NUMBERS_AND_LITERALS,
+    /** They are those of SQL tables, or are computed from such values alone. */
+    SQL_TABLE
 }

@@ -160,7 +160,7 @@ class DriverAndServerTest {
                         new ColumnDescription("k", SqlType.ANY, null, null).at("m.k"));
         assertThat(query.parameters())
                 .containsExactly(
-                        new ParameterDescription(SqlType.STRING, "pk", false, null, false, null),
-                        new ParameterDescription(SqlType.NUMBER, "sk", false, ">", false, null));
+                        new ParameterDescription(SqlType.STRING, "pk", false, null, false, null, null),
+                        new ParameterDescription(SqlType.NUMBER, "sk", false, ">", false, null, null));
     }
 }

@@ -89,7 +89,12 @@ public record ReadContext(
 
     /** The hint goes before the table's policy, and that before the session's. */
     public SessionOptions.ScanPolicy scanPolicy(TableAccess access) {
-        return Objects.requireNonNullElse(access.hints().scanPolicy(), options().scanPolicy());
+        SessionOptions.ScanPolicy policy = Objects.requireNonNullElse(
+                access.hints().scanPolicy(), options().scanPolicy());
+        return policy == SessionOptions.ScanPolicy.AUTO
+                ? policy.on(access.path().targets().stream()
+                        .allMatch(target -> target.table().isSqlTable()))
+                : policy;
     }
 
     /** The share of the consumed units that the scan policy counts. Consistency that a write needs anyway does not lower the limit. */

@@ -90,8 +90,9 @@ public final class ScanGate implements ReadGate {
         boolean isAskedFor = context.asksForConsistency(access);
         ScanCost cost = scans.cost(scan, isConsistent && isAskedFor);
         String units = ScanRefusal.units(cost.units());
-        if (policy == ScanPolicy.WARN) {
-            return new ScanGate("reads all of " + what + ", about " + units, null, Warns.AT_ONCE, null, List.of());
+        Warns warns = policy == ScanPolicy.WARN || cost.units() > TINY ? Warns.AT_ONCE : Warns.UNLESS_TINY;
+        if (policy != ScanPolicy.REJECT) {
+            return new ScanGate("reads all of " + what + ", about " + units, null, warns, null, List.of());
         }
         List<ScanBound> bounds = scans.bounds(scan, cost);
         for (ScanBound bound : bounds) {
@@ -115,7 +116,7 @@ public final class ScanGate implements ReadGate {
             }
         }
         bounds.forEach(bound -> bound.quota().reserve(cost.units(), bounded));
-        Warns warns = cost.units() > TINY ? Warns.AT_ONCE : Warns.UNLESS_TINY;
+
         String limit = bounds.get(0).refusal().limit();
         return new ScanGate(
                 "scans " + what + ", up to about " + units + "; " + limit,

@@ -174,7 +174,7 @@ public final class LeafAccess {
             return counted ? units : UNCOUNTED_UNITS;
         }
         ScanPolicy own = source.hints().access().scanPolicy();
-        ScanPolicy policy = own == null ? options.scanPolicy() : own;
+        ScanPolicy policy = own == null ? options.scanPolicy().on(source.table().isSqlTable()) : own;
         boolean refused = avoidsScans
                 || (policy == ScanPolicy.REJECT
                         && ScanCost.of(scan, source.table(), options.consistentReads())

@@ -1,0 +1,120 @@
+package io.partita.tck.sql.everyday;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
+import io.partita.tck.sql.preservation.Answers;
+import java.math.BigDecimal;
+import java.sql.BatchUpdateException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.StringJoiner;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What edition 3 does without further properties. */
+class EngineDefaultsTest {
+    private static Connection connect(String properties) throws SQLException {
+        return DriverManager.getConnection("jdbc:partita:mem:?edition=3" + properties);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', true true auto 20000",
+        "&dialect=postgresql, true true auto 10000",
+        "&dialect=partiql, false false reject 10000",
+        "&limits=amazon, false false reject 10000",
+        "&scanLimitUnits=5, true true reject 5",
+        "&consistentReads=false&writeLocks=false&scanPolicy=reject, false false reject 10000"
+    })
+    void aPropertyGoesBeforeTheEdition(String properties, String expected) throws SQLException {
+        try (Connection connection = connect(properties)) {
+            StringJoiner values = new StringJoiner(" ");
+            for (ConnectionProperty property : List.of(
+                    ConnectionProperty.WRITE_LOCKS,
+                    ConnectionProperty.CONSISTENT_READS,
+                    ConnectionProperty.SCAN_POLICY,
+                    ConnectionProperty.SCAN_LIMIT_UNITS)) {
+                values.add(connection.unwrap(PartitaConnection.class).getProperty(property));
+            }
+            assertThat(values.toString()).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void aScanAboveTheLimitOnlyWarnsForASqlTable() throws SQLException {
+        try (Connection connection = connect("&scanPolicy=auto&scanLimitUnits=0");
+                Statement statement = connection.createStatement()) {
+            Answers.run(
+                    connection,
+                    "CREATE TABLE plain (id INT PRIMARY KEY, n INT)",
+                    "CREATE TABLE guarded (id INT PRIMARY KEY, n INT) WITH (scan = 'reject')",
+                    "CREATE TABLE items (id NUMBER PARTITION KEY, n NUMBER)");
+            statement.executeUpdate("UPDATE plain SET n = 1");
+            assertThat((Throwable) statement.getWarnings()).isNull();
+            for (String table : List.of("plain", "guarded", "items")) {
+                statement.executeUpdate("INSERT INTO " + table + " (id, n) SELECT g, g FROM generate_series(1, 300) g");
+            }
+            assertThat(statement.executeUpdate("UPDATE plain SET n = 1")).isEqualTo(300);
+            assertThat(statement.getWarnings().getSQLState()).isEqualTo("01P01");
+            assertThat(Answers.attempt(connection, "UPDATE guarded SET n = 1")).startsWith("!54P01");
+            assertThat(Answers.attempt(connection, "UPDATE items SET n = 1")).startsWith("!54P01");
+        }
+    }
+
+    @Test
+    void nowIsTheStartOfTheTransaction() throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(
+                    connection,
+                    "CREATE TABLE marks (id INT PRIMARY KEY, seen TIMESTAMPTZ)",
+                    "BEGIN",
+                    "INSERT INTO marks VALUES (1, NOW())");
+            while (Answers.attempt(connection, "SELECT COUNT(*) FROM marks WHERE seen < CLOCK_TIMESTAMP()")
+                    .equals("0")) {
+                Thread.onSpinWait();
+            }
+            assertThat(Answers.attempt(connection, "SELECT id FROM marks WHERE seen = NOW()"))
+                    .isEqualTo("1");
+        }
+    }
+
+    @Test
+    void aValueOfTheWrongTypeFailsItsOwnEntryOfABatch() throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(connection, "CREATE TABLE days (id INT PRIMARY KEY, due DATE)");
+            try (PreparedStatement insert = connection.prepareStatement("INSERT INTO days VALUES (1, ?)")) {
+                for (Object due : List.of(2024, "2024-05-01")) {
+                    insert.setObject(1, due);
+                    insert.addBatch();
+                }
+                assertThatThrownBy(insert::executeBatch)
+                        .isInstanceOfSatisfying(
+                                BatchUpdateException.class,
+                                failure -> assertThat(failure.getUpdateCounts())
+                                        .containsExactly(Statement.EXECUTE_FAILED, 1));
+            }
+        }
+    }
+
+    @Test
+    void resultsHaveTheirScaleAndTheirTypeOfNumber() throws SQLException {
+        try (Connection connection = connect("");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE bills (id INT PRIMARY KEY, fee DECIMAL(6, 2), seen TIMESTAMP)");
+            ResultSet row = statement.executeQuery(
+                    "INSERT INTO bills VALUES (1, 2.5, '2024-05-01T09:30') RETURNING id + 1, fee, seen");
+            row.next();
+            assertThat(List.of(row.getObject(1), row.getObject(2), row.getString(3)))
+                    .containsExactly(2, new BigDecimal("2.50"), "2024-05-01 09:30:00");
+        }
+    }
+}
