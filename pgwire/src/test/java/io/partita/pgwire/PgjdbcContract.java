@@ -378,6 +378,24 @@ abstract class PgjdbcContract {
     }
 
     @Test
+    void aParameterBesideALengthIsAnInteger() throws SQLException {
+        run(connection, "CREATE TABLE typed (zip TEXT PRIMARY KEY, marks INT[])");
+        for (String rest : List.of(
+                "typed WHERE length(zip) > ?",
+                "typed WHERE ? = cardinality(marks)",
+                "typed WHERE strpos(zip, 'a') IN (?, 1)",
+                "typed HAVING max(octet_length(zip)) > ?",
+                "(SELECT length(zip) AS n FROM typed) t WHERE n > ?")) {
+            assertThat(parameterType(rest)).as(rest).isEqualTo("int4");
+        }
+        assertThat(parameterType("typed HAVING count(*) > ?")).isEqualTo("int8");
+    }
+
+    private String parameterType(String rest) throws SQLException {
+        return bound("SELECT count(*) FROM " + rest).getParameterMetaData().getParameterTypeName(1);
+    }
+
+    @Test
     void aViolatedForeignKeyShowsItsValues() {
         run(
                 connection,

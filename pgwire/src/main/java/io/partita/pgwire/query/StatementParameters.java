@@ -199,6 +199,7 @@ final class StatementParameters {
                 && use.attribute() == null
                 && (use.type() == SqlType.ANY
                         || use.type() == SqlType.LIST
+                        || (use.type() == SqlType.BIGINT && use.suggested().equals(PostgresqlType.INT4.typeName()))
                         || use.suggested().equals(PostgresqlType.UUID.typeName()));
     }
 }

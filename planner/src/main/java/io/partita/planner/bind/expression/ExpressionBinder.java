@@ -39,6 +39,7 @@ import io.partita.planner.model.type.DeclaredType;
 import io.partita.planner.model.type.PostgresqlType;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.type.ValueForm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -707,7 +708,9 @@ public final class ExpressionBinder {
         boolean isLeaf = counterpart instanceof Scalar.Attribute || counterpart instanceof Scalar.Column;
         if (scope != null && isLeaf) {
             binding.parameters().expect(expression, writtenType(counterpart), scope.attribute(counterpart));
-        } else if (expression instanceof Expression.Parameter parameter) {
+        }
+        if (expression instanceof Expression.Parameter parameter
+                && (scope == null || !isLeaf || scope.attribute(counterpart) == null)) {
             suggest(new Scalar.Argument(parameter.index(), false), counterpart);
         }
     }
@@ -792,7 +795,11 @@ public final class ExpressionBinder {
     /** Notes the type that PostgreSQL would infer for a parameter that stands beside a value. */
     void suggest(Scalar parameter, Scalar beside) {
         if (parameter instanceof Scalar.Argument) {
-            SqlType type = types.describe("", beside).inItsForm().type();
+            ColumnDescription column = types.describe("", beside).inItsForm();
+            // LENGTH and other counts are BIGINT in a result, and their form has PostgreSQL's type.
+            SqlType type = column.type() == SqlType.BIGINT && column.form().equals(ValueForm.INTEGER)
+                    ? SqlType.INTEGER
+                    : column.type();
             if (type.stored() == AttributeType.N
                     || type.isTemporal()
                     || type == SqlType.BOOLEAN
