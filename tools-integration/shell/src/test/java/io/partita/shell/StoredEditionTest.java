@@ -195,4 +195,30 @@ class StoredEditionTest {
         assertThat(lost.errors()).contains("3D000");
         assertThat(lost.output()).isEmpty();
     }
+
+    @Test
+    void aDumpKeepsTheMeaningsOfBothEditions() throws Exception {
+        String script = folder.resolve("dump.sql").toString();
+        String bills = """
+CREATE TABLE %1$s (fee DECIMAL(6, 2), due INT CHECK (due <> FALSE), shown TEXT GENERATED ALWAYS AS ('E' || fee) STORED);
+CREATE VIEW of_%1$s AS SELECT 'V' || fee AS shown FROM %1$s;
+INSERT INTO %1$s (fee, due) VALUES (2.5, 1);
+""";
+        succeed(
+                "sql",
+                file("data") + "?edition=3",
+                "-e",
+                bills.formatted("third") + "SET edition = 1;" + bills.formatted("older")
+                        + "UPDATE older SET note = 'undeclared'");
+        succeed("dump", file("data"), "-o", script);
+        succeed("sql", file("copy"), "-f", script);
+
+        assertThat(
+                        succeed(
+                                "sql",
+                                file("copy"),
+                                "-e",
+                                "SELECT t.fee, t.shown, v.shown, o.shown, w.shown, o.note FROM third t, of_third v, older o, of_older w"))
+                .containsIgnoringWhitespaces("2.50 | E2.50 | V2.50 | E2.5 | V2.5 | undeclared");
+    }
 }

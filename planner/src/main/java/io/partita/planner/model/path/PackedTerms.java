@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.KeyPart;
 import io.partita.planner.model.constraint.KeyParts;
 import io.partita.planner.model.expression.Coercion;
+import io.partita.planner.model.expression.DialectFunction;
 import io.partita.planner.model.expression.Hidden;
 import io.partita.planner.model.expression.Packing;
 import io.partita.planner.model.expression.Scalar;
@@ -280,6 +281,7 @@ public final class PackedTerms {
         return scalar instanceof Scalar.Call call
                         && (call.function() instanceof SourceName
                                 || call.function() == Coercion.FLAG
+                                || call.function() == DialectFunction.IN_RANGE
                                 || (call.function().isImplicit() && call.isConstant()))
                 ? bare(call.operands().get(0))
                 : scalar;

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Reads the rows of a result as cells, each value as what it is, whatever the column is declared to be. */
 public final class CellReader {
@@ -42,12 +43,12 @@ public final class CellReader {
         return cells;
     }
 
-    /** The cells with the driver's text of numbers, documents and binaries, which is PostgreSQL's in that dialect. */
-    List<Cell> driverCells() throws SQLException {
+    /** The cells, with the driver's text for some kinds. That text follows the dialect and the edition. */
+    List<Cell> driverCells(Set<Cell.Kind> kinds) throws SQLException {
         List<Cell> cells = cells();
         for (int i = 0; i < cells.size(); i++) {
             Cell.Kind kind = cells.get(i).kind();
-            if (kind == Cell.Kind.NUMBER || kind == Cell.Kind.DOCUMENT || kind == Cell.Kind.BINARY) {
+            if (kinds.contains(kind)) {
                 cells.set(i, new Cell(kind, rows.getString(i + 1)));
             }
         }

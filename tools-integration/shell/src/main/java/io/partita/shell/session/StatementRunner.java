@@ -4,6 +4,7 @@ import io.partita.jdbc.ConsumedUnits;
 import io.partita.jdbc.PartitaStatement;
 import io.partita.jdbc.error.Printable;
 import io.partita.parser.script.ScriptReader;
+import io.partita.shell.print.Cell;
 import io.partita.shell.print.RowPrinter;
 import io.partita.shell.print.Style;
 import io.partita.shell.text.FailureText;
@@ -158,10 +159,9 @@ final class StatementRunner {
                 results.writer(), !follows && !DESCRIPTIONS.contains(new ScriptReader(text).nextWord()));
         printer.columns(labels);
         long count = 0;
-        boolean isAsInPsql = settings.isForPeople()
-                && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
+        Set<Cell.Kind> ofDriver = spelledByDriver();
         while (rows.next()) {
-            printer.row(isAsInPsql ? reader.driverCells() : reader.cells());
+            printer.row(reader.driverCells(ofDriver));
             count++;
             if (follows) {
                 printer.flush();
@@ -256,5 +256,13 @@ final class StatementRunner {
 
     void use(Connection other) {
         connection = other;
+    }
+
+    /** A decimal may have a scale. The other spellings of PostgreSQL are only for people, because JSON could not hold them. */
+    private Set<Cell.Kind> spelledByDriver() throws SQLException {
+        if (!connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            return Set.of(Cell.Kind.NUMBER);
+        }
+        return settings.isForPeople() ? Set.of(Cell.Kind.NUMBER, Cell.Kind.DOCUMENT, Cell.Kind.BINARY) : Set.of();
     }
 }

@@ -10,6 +10,7 @@ import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.execute.write.bulk.JobState.Part;
 import io.partita.planner.execute.write.bulk.JobState.Phase;
 import io.partita.planner.model.catalog.SqlTable;
+import io.partita.planner.model.catalog.View;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -17,6 +18,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.WritePlan;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.ValueJson;
 import java.util.BitSet;
 import java.util.Collection;
@@ -60,7 +62,10 @@ public final class JobWriter {
     /** Starts or continues the job of a statement, and returns how many items this run has finished. */
     public long run(Plan.BulkWriting plan) {
         requireReversible(plan.writing().write());
+        boolean hasOtherMeaning = plan.writing().write().table().isSqlTable()
+                && execution.options().hasOnSqlTables(Meaning.MATCHED_TYPES);
         String signature = JobShape.digest(plan.statement()
+                + (hasOtherMeaning ? View.markOf(Meaning.EDITION_OF_SQL_TABLES) : "")
                 + target.context().arguments().values().stream()
                         .map(value -> value == null ? "" : value.type() + ValueJson.of(value))
                         .toList());
@@ -70,7 +75,7 @@ public final class JobWriter {
             throw new QueryException(
                     QueryErrorCode.DUPLICATE_OBJECT,
                     "the job " + stored.job()
-                            + " belongs to another statement or other parameters; repeat the one that SHOW JOBS shows, or choose another name");
+                            + " belongs to another statement, other parameters or another edition; repeat the one that SHOW JOBS shows, or choose another name");
         } else if (isUndo()) {
             throw wrongState("was undone; drop it, or choose another name");
         } else if (state.phase() == Phase.DONE) {

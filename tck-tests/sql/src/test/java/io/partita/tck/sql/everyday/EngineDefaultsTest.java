@@ -117,4 +117,35 @@ class EngineDefaultsTest {
                     .containsExactly(2, new BigDecimal("2.50"), "2024-05-01 09:30:00");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource({"2, 3", "3, 2"})
+    void anIndexOfASumServesBothEditions(int creator, int reader) throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(
+                    connection,
+                    "SET edition = " + creator,
+                    "CREATE TABLE pairs (id INT PRIMARY KEY, a INT, b INT)",
+                    "CREATE INDEX ON pairs ((a + b))",
+                    "SET edition = " + reader);
+            assertThat(Answers.attempt(connection, "EXPLAIN SELECT id FROM pairs WHERE a + b = 3"))
+                    .contains("IndexQuery pairs.");
+        }
+    }
+
+    @Test
+    void aJobKeepsTheMeaningOfItsEdition() throws SQLException {
+        try (Connection connection = connect("")) {
+            String job = "UPDATE /*+ JOB(labels) */ bills SET label = 'EUR ' || fee";
+            Answers.run(
+                    connection,
+                    "CREATE TABLE bills (id INT PRIMARY KEY, fee DECIMAL(6, 2), label TEXT)",
+                    "INSERT INTO bills VALUES (1, 2.5, NULL)",
+                    job,
+                    job,
+                    "SET edition = 2");
+            assertThat(Answers.attempt(connection, job)).startsWith("!42710");
+            assertThat(Answers.attempt(connection, "SELECT label FROM bills")).isEqualTo("EUR 2.50");
+        }
+    }
 }
