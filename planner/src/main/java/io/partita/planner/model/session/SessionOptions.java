@@ -100,7 +100,7 @@ public record SessionOptions(
     public enum ScanPolicy {
         /** It is refused if it would cost more than the limit, and runs with a warning otherwise. */
         REJECT,
-        /** As REJECT for a document table. A scan of a SQL table runs, and warns unless it is tiny. */
+        /** As REJECT for a document table. A scan of a SQL table runs, and warns above the limit. */
         AUTO,
         WARN,
         ALLOW;

@@ -109,7 +109,9 @@ public final class RangeGate implements ReadGate {
     public synchronized void take(double readUnits, long items, Execution execution) {
         itemsRead += items;
         consumed += readUnits * context.countedShare(access);
-        if (!isWide((double) itemsRead, consumed)) {
+        if (!isWide((double) itemsRead, consumed)
+                || (context.scanPolicy(access) == ScanPolicy.AUTO
+                        && consumed <= context.options().scanLimitUnits())) {
             return;
         }
         execution.warn(

@@ -92,7 +92,9 @@ public final class ScanGate implements ReadGate {
         String units = ScanRefusal.units(cost.units());
         Warns warns = policy == ScanPolicy.WARN || cost.units() > TINY ? Warns.AT_ONCE : Warns.UNLESS_TINY;
         if (policy != ScanPolicy.REJECT) {
-            return new ScanGate("reads all of " + what + ", about " + units, null, warns, null, List.of());
+            boolean isQuiet = policy == ScanPolicy.AUTO && cost.units() <= options.scanLimitUnits();
+            return new ScanGate(
+                    "reads all of " + what + ", about " + units, null, isQuiet ? Warns.NEVER : warns, null, List.of());
         }
         List<ScanBound> bounds = scans.bounds(scan, cost);
         for (ScanBound bound : bounds) {
