@@ -149,7 +149,7 @@ final class SessionConnection extends TransactedConnection {
 
     @Override
     ReportedProduct product() {
-        return ReportedProduct.of(dialect()).in(databases().current());
+        return ReportedProduct.of(typeMapping()).in(databases().current());
     }
 
     @Override

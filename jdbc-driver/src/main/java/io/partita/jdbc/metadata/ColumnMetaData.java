@@ -5,6 +5,7 @@ import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.refusal.SelfWrapper;
 import io.partita.jdbc.value.JdbcType;
+import io.partita.planner.model.session.PostgresqlSettings;
 import io.partita.planner.model.type.ColumnDescription;
 import io.partita.planner.model.type.SqlType;
 import java.sql.ResultSetMetaData;
@@ -80,8 +81,7 @@ public final class ColumnMetaData implements ResultSetMetaData, SelfWrapper {
 
     @Override
     public String getSchemaName(int column) throws SQLException {
-        column(column);
-        return "";
+        return !getTableName(column).isEmpty() && columns.mapping().namesSchema() ? PostgresqlSettings.SCHEMA : "";
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.partita.jdbc.metadata;
 
 import io.partita.engine.api.scope.Databases;
+import io.partita.jdbc.value.TypeMapping;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.PostgresqlSettings;
-import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +31,14 @@ public record ReportedProduct(
             PostgresqlSettings.SCHEMA,
             true);
 
-    public static ReportedProduct of(SessionOptions.Dialect dialect) {
-        return dialect.has(Meaning.POSTGRESQL_METADATA) ? POSTGRESQL : PARTITA;
+    private static final ReportedProduct WITH_SCHEMA =
+            new ReportedProduct(PARTITA.name, PARTITA.version, null, PostgresqlSettings.SCHEMA, false);
+
+    public static ReportedProduct of(TypeMapping mapping) {
+        if (mapping.dialect().has(Meaning.POSTGRESQL_METADATA)) {
+            return POSTGRESQL;
+        }
+        return mapping.namesSchema() ? WITH_SCHEMA : PARTITA;
     }
 
     /** The same for a connection to some database. */
@@ -64,8 +70,10 @@ public record ReportedProduct(
         return row[0] == null ? Listing.empty(columns) : Listing.of(columns, List.<@Nullable Object[]>of(row));
     }
 
-    /** Gives the tables in a listing their catalog and schema. */
+    /** Gives the tables in a listing their catalog and schema. PostgreSQL's functions are not in that schema. */
     public Listing qualify(Listing listing) {
-        return listing.with("TABLE_CAT", catalog).with("TABLE_SCHEM", schema);
+        return listing.with("TABLE_CAT", catalog)
+                .with("TABLE_SCHEM", schema)
+                .with("FUNCTION_SCHEM", equals(WITH_SCHEMA) ? schema : null);
     }
 }

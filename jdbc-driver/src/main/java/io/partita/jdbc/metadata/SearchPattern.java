@@ -40,7 +40,7 @@ public final class SearchPattern {
         return pattern == null || pattern.isEmpty() || pattern.equals("%");
     }
 
-    /** Whether a pattern of schemas selects the tables. They have no schema, but SQL also finds them in {@code public}. */
+    /** Whether a pattern of schemas selects the tables. SQL finds them in {@code public}, also where metadata names no schema. */
     public static boolean matchesSchema(@Nullable String pattern) {
         return matchesNothing(pattern) || Stream.of("public", "PUBLIC").anyMatch(new SearchPattern(pattern)::matches);
     }

@@ -53,7 +53,7 @@ public final class TableListings {
         this.catalog = catalog;
         this.columnTypes = new DescribedTypes(() -> catalog, mapping);
         this.warnings = warnings;
-        this.product = ReportedProduct.of(mapping.dialect());
+        this.product = ReportedProduct.of(mapping);
     }
 
     public static Listing tableTypes() {

@@ -32,6 +32,11 @@ public record TypeMapping(boolean nativeDocuments, boolean numeric, SessionOptio
         return dialect.isSql();
     }
 
+    /** Whether a result names the schema of its tables. */
+    public boolean namesSchema() {
+        return Meaning.PUBLIC_SCHEMA.holdsIn(dialect, edition);
+    }
+
     /** Whether a list is an ARRAY, whose elements have its declared type. */
     public boolean hasArrays() {
         return dialect.has(Meaning.TYPED_ARRAYS);

@@ -48,6 +48,8 @@ class ConformanceTest {
             ResultSetUpdates::new,
             AdvancedTypes::new,
             Conversions::new);
+    private static final List<Supplier<Section>> TOOLS =
+            List.of(DbeaverCalls::new, IntellijCalls::new, DbeaverEdits::new, SchemaToolCalls::new);
     private static final String PROPERTIES = "?consistentReads=true";
 
     @TempDir
@@ -84,6 +86,14 @@ class ConformanceTest {
     @Tag("ci")
     Stream<DynamicTest> inASession() throws Exception {
         return all(serve() + "?execution=server&silenceTimeout=60");
+    }
+
+    @TestFactory
+    Stream<DynamicTest> toolsInEdition3() throws SQLException {
+        String url = "jdbc:partita:mem:tools?edition=3";
+        opened.push(DriverManager.getConnection(url));
+        Section.createTables(url);
+        return tests(TOOLS, url);
     }
 
     private String serve() throws IOException {
@@ -127,12 +137,7 @@ class ConformanceTest {
             System.out.println(assertions + " assertions hold on " + address);
             assertThat(assertions).hasValueGreaterThanOrEqualTo(700);
         });
-        return Stream.of(
-                        tests(SPECIFICATION, url),
-                        Stream.of(count),
-                        tests(
-                                List.of(DbeaverCalls::new, IntellijCalls::new, DbeaverEdits::new, SchemaToolCalls::new),
-                                url))
+        return Stream.of(tests(SPECIFICATION, url), Stream.of(count), tests(TOOLS, url))
                 .flatMap(tests -> tests);
     }
 

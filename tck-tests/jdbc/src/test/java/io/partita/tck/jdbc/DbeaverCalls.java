@@ -22,7 +22,10 @@ final class DbeaverCalls extends GridCalls {
                 offset > 0 ? ResultSet.TYPE_SCROLL_INSENSITIVE : ResultSet.TYPE_FORWARD_ONLY,
                 ResultSet.CONCUR_READ_ONLY);
         grid.setMaxRows(offset + pageSize());
-        yes(grid.execute(clauses.isEmpty() ? "SELECT * FROM things" : "SELECT x.* FROM things x" + clauses));
+        yes(grid.execute(
+                clauses.isEmpty()
+                        ? "SELECT * FROM " + qualifier() + "things"
+                        : "SELECT x.* FROM " + qualifier() + "things x" + clauses));
         ResultSet rows = grid.getResultSet();
         if (offset > 0) {
             yes(rows.absolute(offset));
@@ -31,7 +34,7 @@ final class DbeaverCalls extends GridCalls {
     }
 
     @Override
-    String cellUpdate(String column) {
-        return "UPDATE things\n\tSET " + column + "=?\n\tWHERE id=?";
+    String cellUpdate(String column) throws SQLException {
+        return "UPDATE " + qualifier() + "things\n\tSET " + column + "=?\n\tWHERE id=?";
     }
 }

@@ -23,7 +23,7 @@ final class DbeaverEdits extends Section {
 
     private void create(String columns, String... items) throws SQLException {
         update("DROP TABLE IF EXISTS grid");
-        update("CREATE TABLE grid (" + columns + ")");
+        update("CREATE TABLE grid (" + columns + ") WITH (columns = 'open')");
         for (String item : items) {
             update("INSERT INTO grid VALUE " + item);
         }

@@ -30,7 +30,7 @@ abstract class GridCalls extends Section {
     abstract ResultSet page(String clauses, int offset) throws SQLException;
 
     /** The statement that saves one cell; its parameters are the value and the key. */
-    abstract String cellUpdate(String column);
+    abstract String cellUpdate(String column) throws SQLException;
 
     private void fill(int count) throws SQLException {
         PreparedStatement insert = prepare(
@@ -74,15 +74,16 @@ abstract class GridCalls extends Section {
         fill(1);
         DatabaseMetaData meta = connection.getMetaData();
         no(meta.getCatalogs().next());
-        no(meta.getSchemas(null, "%").next());
+        String schema = connection.getSchema();
+        equal(text(meta.getSchemas(null, "%"), "TABLE_SCHEM"), url.contains("edition=3") ? "public" : "");
         equal(text(meta.getTableTypes()), "SYSTEM TABLE; TABLE; VIEW");
-        yes(text(meta.getTables(null, null, "%", null), "TABLE_NAME", "TABLE_TYPE")
+        yes(text(meta.getTables(null, schema, "%", null), "TABLE_NAME", "TABLE_TYPE")
                 .contains("people TABLE; things TABLE"));
-        yes(text(meta.getColumns(null, null, "%", "%"), "TABLE_NAME", "COLUMN_NAME")
+        yes(text(meta.getColumns(null, schema, "%", "%"), "TABLE_NAME", "COLUMN_NAME")
                 .contains("things id; things address; things tags"));
-        equal(text(meta.getPrimaryKeys(null, null, "things"), "COLUMN_NAME"), "id");
-        equal(text(meta.getIndexInfo(null, null, "people", false, true), "INDEX_NAME"), "PRIMARY; by_name");
-        no(meta.getImportedKeys(null, null, "things").next());
+        equal(text(meta.getPrimaryKeys(null, schema, "things"), "COLUMN_NAME"), "id");
+        equal(text(meta.getIndexInfo(null, schema, "people", false, true), "INDEX_NAME"), "PRIMARY; by_name");
+        no(meta.getImportedKeys(null, schema, "things").next());
     }
 
     @Check
@@ -124,13 +125,14 @@ abstract class GridCalls extends Section {
                         "address",
                         Map.of("city", "Rome", "codes", Set.of(BigDecimal.ONE))));
         PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO things (id,address,tags)\n\tVALUES (?,?,?)", Statement.RETURN_GENERATED_KEYS);
+                "INSERT INTO " + qualifier() + "things (id,address,tags)\n\tVALUES (?,?,?)",
+                Statement.RETURN_GENERATED_KEYS);
         insert.setLong(1, 2);
         insert.setNull(2, Types.VARCHAR);
         insert.setString(3, row.getString("tags"));
         no(insert.execute());
         equal(text(insert.getGeneratedKeys()), "2");
-        equal(update("DELETE FROM things\n\tWHERE id=?", 1), 1);
+        equal(update("DELETE FROM " + qualifier() + "things\n\tWHERE id=?", 1), 1);
         equal(first("SELECT tags FROM things").unwrap(PartitaResultSet.class).getStored(1), Set.of("a"));
     }
 
@@ -162,5 +164,10 @@ abstract class GridCalls extends Section {
         button.get();
         refused("57014", () -> text(rows));
         equal(text(statement.executeQuery("SELECT COUNT(*) FROM things")), "60");
+    }
+
+    /** A tool puts the schema before each table, if the driver reports one. */
+    final String qualifier() throws SQLException {
+        return connection.getMetaData().supportsSchemasInDataManipulation() ? connection.getSchema() + "." : "";
     }
 }

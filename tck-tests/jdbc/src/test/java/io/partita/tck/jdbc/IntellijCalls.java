@@ -20,13 +20,13 @@ final class IntellijCalls extends GridCalls {
     ResultSet page(String clauses, int offset) throws SQLException {
         Statement grid = connection.createStatement();
         grid.setFetchSize(100);
-        yes(grid.execute(
-                "SELECT t.*\nFROM \"things\" t" + clauses + "\nLIMIT 501" + (offset > 0 ? " OFFSET " + offset : "")));
+        yes(grid.execute("SELECT t.*\nFROM " + qualifier() + "\"things\" t" + clauses + "\nLIMIT 501"
+                + (offset > 0 ? " OFFSET " + offset : "")));
         return grid.getResultSet();
     }
 
     @Override
-    String cellUpdate(String column) {
-        return "UPDATE \"things\" t SET t.\"" + column + "\" = ? WHERE t.\"id\" = ?";
+    String cellUpdate(String column) throws SQLException {
+        return "UPDATE " + qualifier() + "\"things\" t SET t.\"" + column + "\" = ? WHERE t.\"id\" = ?";
     }
 }
