@@ -240,6 +240,19 @@
                     <exclude>org/apiguardian/**</exclude>
                     <exclude>com/google/errorprone/**</exclude>
                     <exclude>com/google/j2objc/**</exclude>
+                    <!-- No class that the driver can reach names one of these. -->
+                    <exclude>com/google/common/eventbus/**</exclude>
+                    <exclude>com/google/common/graph/**</exclude>
+                    <exclude>com/google/common/hash/**</exclude>
+                    <exclude>com/google/common/io/**</exclude>
+                    <exclude>com/google/common/net/**</exclude>
+                    <exclude>com/google/common/reflect/**</exclude>
+                    <exclude>com/google/protobuf/compiler/**</exclude>
+                    <exclude>com/google/thirdparty/**</exclude>
+                    <exclude>org/apache/commons/io/**</exclude>
+                    <exclude>org/apache/hc/client5/http/async/**</exclude>
+                    <exclude>org/apache/hc/client5/http/impl/async/**</exclude>
+                    <exclude>org/apache/hc/client5/http/impl/nio/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -18,6 +18,8 @@ import java.sql.Driver;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
@@ -56,6 +58,25 @@ class AllJarIT {
                 assertThat(manifest.getValue("Automatic-Module-Name")).isEqualTo("io.partita.jdbc");
             }
         }
+    }
+
+    /** The tests of other modules have the whole libraries, and would not miss a class that the jar leaves out. */
+    @Test
+    void holdsEachLibraryClassThatOurClassesName() throws IOException {
+        Pattern shaded = Pattern.compile("io/partita/shaded/[a-z0-9/]+/[A-Z][\\w$]*");
+        Set<String> missing = new TreeSet<>();
+        try (JarFile jar = new JarFile(MAVEN_JAR.toFile())) {
+            for (String name : names(jar)) {
+                if (name.endsWith(".class") && !name.startsWith("io/partita/shaded/")) {
+                    shaded.matcher(text(jar, name))
+                            .results()
+                            .map(found -> found.group() + ".class")
+                            .filter(used -> !used.contains("/annotations/") && jar.getEntry(used) == null)
+                            .forEach(missing::add);
+                }
+            }
+        }
+        assertThat(missing).isEmpty();
     }
 
     @Test
