@@ -150,6 +150,9 @@
     <dbunit.version>3.5.2</dbunit.version>
     <jasperreports.version>7.0.6</jasperreports.version>
     <mybatis.version>3.6.0</mybatis.version>
+    <mybatis-migrations.version>3.4.0</mybatis-migrations.version>
+    <eclipselink.version>4.0.9</eclipselink.version>
+    <iceberg.version>1.12.0</iceberg.version>
     <spark.version>4.3.0</spark.version>
 
     <assembly-plugin.version>3.7.1</assembly-plugin.version>

@@ -164,6 +164,29 @@
       <version>${db-scheduler.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.eclipse.persistence</groupId>
+      <artifactId>org.eclipse.persistence.jpa</artifactId>
+      <version>${eclipselink.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis-migrations</artifactId>
+      <version>${mybatis-migrations.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.iceberg</groupId>
+      <artifactId>iceberg-core</artifactId>
+      <version>${iceberg.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.h2database</groupId>
+      <artifactId>h2</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -181,7 +204,20 @@
           <execution>
             <id>default-test</id>
             <configuration>
+              <excludedGroups>older-mybatis,edition-3,${excludedGroups}</excludedGroups>
+            </configuration>
+          </execution>
+          <execution>
+            <id>edition-3</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
               <excludedGroups>older-mybatis,${excludedGroups}</excludedGroups>
+              <reportNameSuffix>edition-3</reportNameSuffix>
+              <systemPropertyVariables>
+                <partita.url>jdbc:partita:mem:frameworks?edition=3</partita.url>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <!-- Flowable calls a method that MyBatis 3.6 no longer has. -->
@@ -211,6 +247,7 @@
             </goals>
             <configuration>
               <test>FlywayTest</test>
+              <excludedGroups>edition-3,${excludedGroups}</excludedGroups>
               <reportNameSuffix>current</reportNameSuffix>
               <classpathDependencyExcludes>
                 <exclude>org.flywaydb:flyway-core</exclude>

@@ -16,6 +16,7 @@ import org.flywaydb.core.api.MigrationInfo;
 import org.flywaydb.core.api.MigrationState;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.internal.database.DatabaseTypeRegister;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -66,12 +67,14 @@ class FlywayTest extends SharedDatabase {
 
     @Test
     void aFailedMigrationIsRecordedAndRepaired() throws IOException {
-        script(1, "CREATE TABLE notes (id SERIAL, body TEXT);");
+        script(1, "CREATE TABLE notes (id SERIAL, body TEXT, tags STRING SET, list LIST);");
         script(2, "INSERT INTO nowhere (id) VALUES (1);");
         assertThatThrownBy(() -> flyway().load().migrate()).hasMessageContaining("nowhere");
         assertThat(flyway().load().info().all())
                 .extracting(MigrationInfo::getState)
-                .containsExactly(MigrationState.SUCCESS, MigrationState.FAILED);
+                .containsExactly(
+                        MigrationState.SUCCESS,
+                        URL.matches(".*edition=[23].*") ? MigrationState.PENDING : MigrationState.FAILED);
         script(1, "CREATE TABLE notes (id SERIAL, body TEXT); -- another checksum");
         script(2, "INSERT INTO notes VALUE {'body': 'a;b', 'tags': <<'c'>>, 'list': [1]};\n".repeat(150));
         assertThat(flyway().load().validateWithResult().validationSuccessful).isFalse();
@@ -149,5 +152,13 @@ class FlywayTest extends SharedDatabase {
         assertThat(tables())
                 .filteredOn(name -> !name.startsWith("app_partita_"))
                 .containsExactly("others");
+    }
+
+    @Test
+    @Tag("edition-3")
+    void takesTheSchemaPublic() throws IOException {
+        script(1, "CREATE TABLE ${flyway:defaultSchema}.notes (id SERIAL, body TEXT);");
+        flyway().schemas("public").load().migrate();
+        assertThat(tables()).contains("notes");
     }
 }

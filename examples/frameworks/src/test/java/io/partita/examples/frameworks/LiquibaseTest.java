@@ -23,6 +23,7 @@ import liquibase.statement.core.InitializeDatabaseChangeLogLockTableStatement;
 import liquibase.statement.core.SelectFromDatabaseChangeLogLockStatement;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.jdbc.core.ResultSetExtractor;
@@ -183,5 +184,17 @@ class LiquibaseTest extends SharedDatabase {
             assertThat(remarks.extractData(metadata.getColumns(null, null, "clients", "%")))
                     .containsExactly("from the start", "as invoiced");
         }
+    }
+
+    @Test
+    @Tag("edition-3")
+    void takesTheSchemaPublic() throws LiquibaseException {
+        for (int start = 0; start < 2; start++) {
+            forget();
+            command("update").addArgumentValue("defaultSchemaName", "public").execute();
+        }
+        assertThat(tables()).contains("company");
+        command("dropAll").addArgumentValue("defaultSchemaName", "public").execute();
+        assertThat(tables()).doesNotContain("company");
     }
 }
