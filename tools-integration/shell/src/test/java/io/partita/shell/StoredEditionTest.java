@@ -221,4 +221,15 @@ INSERT INTO %1$s (fee, due) VALUES (2.5, 1);
                                 "SELECT t.fee, t.shown, v.shown, o.shown, w.shown, o.note FROM third t, of_third v, older o, of_older w"))
                 .containsIgnoringWhitespaces("2.50 | E2.50 | V2.50 | E2.5 | V2.5 | undeclared");
     }
+
+    @Test
+    void anOlderDumpKeepsItsMeaningsInEdition3() throws Exception {
+        run(
+                memory,
+                "CREATE TABLE t (id INT PRIMARY KEY, a INT[] CHECK (a[1] = 2)); INSERT INTO t (id, a, note) VALUES (1, [1, 2], 'undeclared')");
+        Path dump = Files.writeString(
+                folder.resolve("dump.sql"), written("dump", memory).replace("\n", "\r\n"));
+        succeed("sql", memory + "copy?edition=3", "-f", dump);
+        assertThat(answer(memory + "copy", IN_FORCE + "; SELECT note FROM t")).isEqualTo("3 sql undeclared");
+    }
 }

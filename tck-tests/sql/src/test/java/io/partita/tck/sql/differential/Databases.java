@@ -26,13 +26,14 @@ final class Databases implements AutoCloseable {
         this.reference = reference;
     }
 
-    /** About half of the databases have so little memory that their statements use temporary files. A third have no push-down. */
+    /** About half of the databases have so little memory that their statements use temporary files. A third have no push-down, and nearly half have edition 3. */
     static Databases of(List<RandomTable> tables, Reference judge) throws SQLException {
         Connection reference = judge.connect();
         int hash = tables.get(0).ours().hashCode();
         Connection ours = filled(
                 tables,
-                (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0) + "&dialect=" + judge.dialect());
+                (hash % 2 == 0 ? LITTLE_MEMORY : "") + "&pushDown=" + (hash % 3 != 0) + "&dialect=" + judge.dialect()
+                        + (hash % 7 % 2 == 0 ? "" : "&edition=3"));
         for (RandomTable table : tables) {
 
             execute(reference, List.of(table.definition(judge)));
