@@ -39,7 +39,7 @@ public final class LargeItems {
     }
 
     static CostSheet run(URI bucket) throws IOException, InterruptedException, SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:")) {
+        try (Connection connection = DriverManager.getConnection(CostSheet.DATABASE)) {
             create(connection);
             String log = log(5_000);
             CostSheet sheet = new CostSheet();

@@ -34,7 +34,7 @@ public final class PatternScripts {
         Path model = script.resolveSibling("models").resolve(script.getFileName());
         boolean limitsUnits = parts[0].contains("max_read_units");
         try (Connection connection =
-                DriverManager.getConnection(limitsUnits ? CostSheet.THROTTLED : "jdbc:partita:mem:")) {
+                DriverManager.getConnection(limitsUnits ? CostSheet.THROTTLED : CostSheet.DATABASE)) {
             for (Path first : List.of(script.resolveSibling("numbers.sql"), model)) {
                 if (Files.exists(first)) {
                     prepare(connection, STEPS.split(Files.readString(first), 2)[0]);

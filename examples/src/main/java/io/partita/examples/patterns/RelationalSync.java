@@ -30,7 +30,7 @@ public final class RelationalSync {
         if (arguments.length != 1) {
             throw new IllegalArgumentException("Give the JDBC URL of an empty PostgreSQL database");
         }
-        try (Connection partita = DriverManager.getConnection("jdbc:partita:mem:");
+        try (Connection partita = DriverManager.getConnection(CostSheet.DATABASE);
                 Connection postgres = DriverManager.getConnection(arguments[0])) {
             System.out.print(run(partita, postgres));
         }

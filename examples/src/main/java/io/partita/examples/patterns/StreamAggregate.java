@@ -69,7 +69,7 @@ public final class StreamAggregate {
     }
 
     static CostSheet run() throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:")) {
+        try (Connection connection = DriverManager.getConnection(CostSheet.DATABASE)) {
             create(connection);
             for (int id = 1; id <= 200; id++) {
                 execute(connection, "INSERT INTO sales VALUES (?, ?, ?, REPEAT('x', 900))", id, "shop " + id % 4, id);

@@ -44,7 +44,7 @@ public final class VersionedItems {
     }
 
     static CostSheet run() throws SQLException {
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:")) {
+        try (Connection connection = DriverManager.getConnection(CostSheet.DATABASE)) {
             String body = "x".repeat(900);
             create(connection);
             for (int version = 1; version < 100; version++) {

@@ -1,6 +1,8 @@
 package io.partita.examples.transactions;
 
 import com.zaxxer.hikari.HikariDataSource;
+import java.util.Map;
+import java.util.TreeMap;
 import javax.sql.DataSource;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
@@ -13,7 +15,7 @@ public final class JdbiTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jdbi")) {
+        try (HikariDataSource pool = PooledTransfer.pool("jdbc:partita:mem:jdbi?edition=3")) {
             Accounts.create(pool);
             transfer(pool, "ann", "bob", 30);
             System.out.println(Accounts.balances(pool));
@@ -26,12 +28,13 @@ public final class JdbiTransfer {
         jdbi.setTransactionHandler(new SerializableTransactionRunner());
         jdbi.getConfig(SerializableTransactionRunner.Configuration.class).setMaxRetries(20);
         return jdbi.inTransaction(TransactionIsolationLevel.SERIALIZABLE, handle -> {
-            long giver = balance(handle, from);
-            if (giver < amount) {
+            if (balance(handle, from) < amount) {
                 return false;
             }
-            set(handle, from, giver - amount);
-            set(handle, to, balance(handle, to) + amount);
+            // JDBI repeats no deadlock, so all transfers write the accounts in the order of their names.
+            Map<String, Long> changes = new TreeMap<>(Map.of(from, -amount));
+            changes.merge(to, amount, Long::sum);
+            changes.forEach((account, change) -> set(handle, account, balance(handle, account) + change));
             return true;
         });
     }

@@ -16,7 +16,7 @@ public final class PooledTransfer {
 
     /** Prints both balances after a transfer. */
     public static void main(String[] arguments) throws Exception {
-        try (HikariDataSource pool = pool("jdbc:partita:mem:pooled")) {
+        try (HikariDataSource pool = pool("jdbc:partita:mem:pooled?edition=3")) {
             Accounts.create(pool);
             transfer(pool, "ann", "bob", 30);
             System.out.println(Accounts.balances(pool));
@@ -41,8 +41,8 @@ public final class PooledTransfer {
                 connection.commit();
                 return;
             } catch (SQLException failure) {
-                // 40001: another transaction had one of the accounts. The pool has rolled back.
-                if (!"40001".equals(failure.getSQLState()) || attempt == ATTEMPTS) {
+                // 40001 is a conflict, and 40P01 a deadlock with an opposite transfer. The pool has rolled back.
+                if (!String.valueOf(failure.getSQLState()).matches("40001|40P01") || attempt == ATTEMPTS) {
                     throw failure;
                 }
                 Thread.sleep(ThreadLocalRandom.current().nextLong(10L * attempt));

@@ -49,7 +49,7 @@ class LargeItemsTest {
     @Test
     void aTextThatNoItemCanHoldComesBackWhole() throws Exception {
         String log = LargeItems.log(25_000);
-        try (Connection connection = DriverManager.getConnection("jdbc:partita:mem:")) {
+        try (Connection connection = DriverManager.getConnection(CostSheet.DATABASE)) {
             LargeItems.create(connection);
             assertThatThrownBy(() -> execute(connection, "INSERT INTO logs (id, plain) VALUES ('plain', ?)", log))
                     .isInstanceOf(SQLException.class)

@@ -22,7 +22,7 @@ class RelationalSyncTest {
     void bothSidesEndWithTheSameRows() throws IOException, SQLException {
         try (PostgreSqlServer server = PostgreSqlServer.start();
                 Connection postgres = server.connect("");
-                Connection partita = DriverManager.getConnection("jdbc:partita:mem:")) {
+                Connection partita = DriverManager.getConnection(CostSheet.DATABASE)) {
             CostSheet sheet = RelationalSync.run(partita, postgres);
 
             RelationalSync.save(partita, "partita", 1, "Changed here", false);

@@ -33,7 +33,7 @@ class TransferTest {
 
     @BeforeEach
     void open(TestInfo test) throws SQLException {
-        pool = PooledTransfer.pool("jdbc:partita:mem:" + test.getDisplayName().replace("()", ""));
+        pool = PooledTransfer.pool("jdbc:partita:mem:" + test.getDisplayName().replace("()", "") + "?edition=3");
         Accounts.create(pool);
     }
 
@@ -133,6 +133,9 @@ class TransferTest {
 
     @Test
     void springTellsAConflictByTheManager() throws Exception {
+        // With locks, the second writer would wait, and no commit would fail.
+        pool.close();
+        pool = PooledTransfer.pool(pool.getJdbcUrl() + "&writeLocks=false");
         assertThatThrownBy(() -> conflict(new JdbcTransactionManager(pool)))
                 .isInstanceOf(ConcurrencyFailureException.class);
         assertThatThrownBy(() -> conflict(new DataSourceTransactionManager(pool)))

@@ -66,7 +66,7 @@ abstract class GridCalls extends Section {
             equal(opened.getWarnings(), null);
             equal(query(opened, "SELECT COUNT(*) FROM people"), "5");
         }
-        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?edition=2&numberType=numeric");
+        equal(definition.url(2, "eu-west-1"), "jdbc:partita:dynamodb://eu-west-1?edition=3&numberType=numeric");
     }
 
     @Check
