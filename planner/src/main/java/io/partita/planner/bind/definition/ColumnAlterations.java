@@ -57,7 +57,7 @@ final class ColumnAlterations {
 
     ColumnAlterations(TableDraft draft, ConstraintAlterations constraints, IndexAlterations indexes) {
         this.draft = draft;
-        this.binder = new ColumnBinder(draft.binding);
+        this.binder = new ColumnBinder(draft.binding, draft::isSqlTable);
         this.generated = new GeneratedColumns(draft);
         this.constraints = constraints;
         this.indexes = indexes;

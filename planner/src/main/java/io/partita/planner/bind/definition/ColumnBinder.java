@@ -35,6 +35,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The declaration of a column to its definition. */
@@ -44,7 +45,15 @@ final class ColumnBinder {
 
     private final Binding binding;
 
+    private final BooleanSupplier isOfSqlTable;
+
+    /** For a domain. */
     ColumnBinder(Binding binding) {
+        this(binding, () -> true);
+    }
+
+    ColumnBinder(Binding binding, BooleanSupplier isOfSqlTable) {
+        this.isOfSqlTable = isOfSqlTable;
         this.binding = binding;
     }
 
@@ -77,10 +86,11 @@ final class ColumnBinder {
                 .map(element -> DeclaredType.array(
                         KnownAttributeTypes.text(element),
                         View.dialectAt(
-                                        binding.text(),
-                                        type.position().offset(),
-                                        binding.options().dialect())
-                                .has(Meaning.TYPED_ARRAYS)))
+                                                binding.text(),
+                                                type.position().offset(),
+                                                binding.options().dialect())
+                                        .has(Meaning.TYPED_ARRAYS)
+                                || (isOfSqlTable.getAsBoolean() && binding.hasOnSqlTables(Meaning.TYPED_ARRAYS))))
                 .orElseGet(() -> KnownAttributeTypes.text(type));
     }
 

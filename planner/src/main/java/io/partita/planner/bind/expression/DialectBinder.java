@@ -208,7 +208,7 @@ public record DialectBinder(Binding binding, @Nullable Scope scope) {
 
     /** Prepares a scalar for its conversion to a UUID. */
     Scalar uuid(Expression written, Scalar value) {
-        if (!binding.has(Meaning.STRICT_TYPES)) {
+        if (!binding.has(Meaning.STRICT_TYPES) && !has(Meaning.MATCHED_TYPES, value)) {
             return value;
         }
         try {

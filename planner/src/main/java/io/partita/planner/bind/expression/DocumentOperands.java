@@ -208,6 +208,14 @@ public record DocumentOperands(ExpressionBinder expressions) {
         return expressions.binding().has(Meaning.JSON_VALUES) ? JsonCoercion.JSONB : inSql;
     }
 
+    /** Reads a literal or parameter as a value of the map, list or set beside it, or fails. */
+    Scalar asDocument(Scalar open, Scalar beside) {
+        SqlType type = expressions.types().of(beside);
+        SqlType element = elementType(beside);
+        return Conversions.castOf(
+                type == SqlType.LIST ? ArrayOperator.READ.of(ofElements(open, element), name(element)) : open, type);
+    }
+
     /** A literal or parameter that is compared with arrays, or is another choice than they are. */
     Scalar besideArrays(Scalar open, List<Scalar> arrays) {
         if (arrays.stream().anyMatch(expressions.ofCatalog()::isVector)) {

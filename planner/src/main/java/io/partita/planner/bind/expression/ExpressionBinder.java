@@ -426,6 +426,9 @@ public final class ExpressionBinder {
         } else if (function == ScalarFunctions.MINUS && deletesFromAttribute(left, arithmetic.right(), right)) {
             return functions.call("JSONB_DELETE", List.of(arithmetic.left(), arithmetic.right()), List.of(left, right));
         }
+        if (function == ScalarFunctions.MINUS && matched().awaitsTime(arithmetic, left, right)) {
+            return new Scalar.Constant(AttributeValue.nullValue());
+        }
         strict().requireFit(arithmetic.left(), right);
         strict().requireFit(arithmetic.right(), left);
         Scalar first = operand(arithmetic, arithmetic.left(), left);

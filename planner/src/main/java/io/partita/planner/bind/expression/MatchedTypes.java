@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,30 +38,36 @@ import org.jspecify.annotations.Nullable;
 public record MatchedTypes(ExpressionBinder expressions) {
     /** The operands of a comparison. */
     List<Scalar> compared(List<Expression> written, List<Scalar> values) {
-        RequiredType common = common(written, values);
-        if (common != null
-                && common.family() == TypeFamily.TEXT
-                && values.stream().anyMatch(this::isTimeParameter)
-                && holds()) {
+        RequiredType common = common(values);
+        if (common == null) {
+            return values;
+        } else if (common.family() == TypeFamily.TEXT && values.stream().anyMatch(this::isTimeParameter) && holds()) {
             // A program that binds a time keeps times in this text.
             return values.stream()
                     .map(value -> value.isConstant() ? value : Conversions.castOf(value, SqlType.TIMESTAMP))
                     .toList();
         }
-        return common == null
-                ? values
-                : IntStream.range(0, values.size())
-                        .mapToObj(place -> converted(written.get(place), values.get(place), common))
-                        .toList();
+        Scalar document = common.family() == TypeFamily.DOCUMENT ? values.get(leader(values, value -> true)) : null;
+        List<Scalar> compared = new ArrayList<>();
+        for (Scalar value : values) {
+            Expression text = written.get(compared.size());
+            boolean isOpen = text instanceof Expression.StringLiteral
+                    || (text instanceof Expression.Parameter && !Spread.isSpread(value));
+            compared.add(
+                    document != null && isOpen && holds()
+                            ? expressions.documents().asDocument(value, document)
+                            : converted(text, value, common));
+        }
+        return compared;
     }
 
     /** TRUE equals 1, but a literal of one of these types has no order among the values of the other. */
     void requireOrdered(List<Expression> written, List<Scalar> values) {
-        RequiredType common = common(written, values);
+        RequiredType common = common(values);
         for (int place = 0; common != null && place < values.size(); place++) {
             TypeFamily own = family(values.get(place));
             if (own != common.family() && (own == TypeFamily.BOOLEAN || own == TypeFamily.NUMBER)) {
-                refuse(written.get(place).position(), own, common);
+                refuse(written.get(place), own, common);
             }
         }
     }
@@ -68,9 +75,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
     /** The values that CASE or COALESCE chooses from. An attribute keeps its type here, and a parameter shows the one that it gets. */
     List<Scalar> chosen(List<Expression> written, List<Scalar> values) {
         RequiredType common =
-                written.size() == values.size() && expressions.types().areOfSqlTables(values)
-                        ? common(written, values)
-                        : null;
+                written.size() == values.size() && expressions.types().areOfSqlTables(values) ? common(values) : null;
         if (common == null) {
             return values;
         }
@@ -124,7 +129,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
     /** The same for an expression, which may be a parameter. */
     public void requireAssignable(Expression written, Scalar value, ColumnRule column) {
         if (column.isSqlTime() && family(value) == TypeFamily.NUMBER) {
-            requireAssignable(written.position(), SqlType.NUMBER, column);
+            refuse(written, TypeFamily.NUMBER, timeFor(column));
         } else if (column.isSqlTime() && written instanceof Expression.Parameter parameter && holds()) {
             RequiredType time = timeFor(column);
             expressions.binding().parameters().require(parameter, given -> {
@@ -178,7 +183,7 @@ public record MatchedTypes(ExpressionBinder expressions) {
     }
 
     /** The type that all values get; null if none of them is a typed value of a SQL table. Only the text of a document gives way to a constant. */
-    private @Nullable RequiredType common(List<Expression> written, List<Scalar> values) {
+    private @Nullable RequiredType common(List<Scalar> values) {
         if (values.stream().noneMatch(this::isAnchor) || values.stream().anyMatch(this::hasOwnRules)) {
             return null;
         }
@@ -194,10 +199,8 @@ public record MatchedTypes(ExpressionBinder expressions) {
                 Objects.requireNonNull(family(values.get(leader))),
                 isUuid,
                 "beside "
-                        + expressions
-                                .coercion()
-                                .name(written.get(leader), values.get(leader))
-                                .name());
+                        + Objects.requireNonNullElse(
+                                expressions.types().attribute(values.get(leader)), "the other value"));
     }
 
     private int leader(List<Scalar> values, Predicate<Scalar> counts) {
@@ -233,18 +236,22 @@ public record MatchedTypes(ExpressionBinder expressions) {
                 || expressions.types().forms().of(value).catalog() != null;
     }
 
+    /** After IN and ANY, an array stands for its elements. */
     private @Nullable TypeFamily family(Scalar value) {
+        if (Spread.isSpread(value)) {
+            return value.isConstant()
+                    ? null
+                    : TypeFamily.of(expressions.documents().elementType(Coercion.ELEMENTS.strip(value)));
+        }
         AttributeType lifted = value instanceof Scalar.Argument
                 ? expressions.binding().literals().type(value)
                 : null;
-        return Spread.isSpread(value)
-                ? null
-                : TypeFamily.of(
-                        lifted == null
-                                ? expressions
-                                        .types()
-                                        .of(expressions.binding().parameters().typed(value))
-                                : SqlType.of(lifted));
+        return TypeFamily.of(
+                lifted == null
+                        ? expressions
+                                .types()
+                                .of(expressions.binding().parameters().typed(value))
+                        : SqlType.of(lifted));
     }
 
     private RequiredType required(TypeFamily family, boolean isUuid, String place) {
@@ -265,7 +272,9 @@ public record MatchedTypes(ExpressionBinder expressions) {
             }
             return value;
         } else if (Spread.isSpread(value)) {
-            return holds() ? new Scalar.Call(type.spreading(), List.of(value)) : value;
+            return family(value) != type.family() && holds()
+                    ? new Scalar.Call(type.spreading(), List.of(value))
+                    : value;
         }
         TypeFamily own = family(value);
         if (expressions.binding().literals().type(value) != null
@@ -302,9 +311,38 @@ public record MatchedTypes(ExpressionBinder expressions) {
             return false;
         }
         if (own != null) {
-            refuse(written.position(), own, type);
+            refuse(written, own, type);
         }
         return own == null && holds();
+    }
+
+    /** Whether arithmetic has a time beside a parameter. It then fails for each value of that parameter but another time. */
+    boolean awaitsTime(Expression.Arithmetic written, Scalar left, Scalar right) {
+        return expressions.types().areOfSqlTables(List.of(left, right))
+                && (family(left) == TypeFamily.TIMESTAMP || family(right) == TypeFamily.TIMESTAMP)
+                && refuseLater(
+                        written,
+                        () -> new QueryException(
+                                QueryErrorCode.TYPE_MISMATCH,
+                                "this value cannot be computed with a time; bind a timestamp, or write CAST(? AS INTERVAL)"));
+    }
+
+    /** A statement is bound again when a parameter turns out to be a time. So a parameter in arithmetic is refused only once it has a value. */
+    private boolean refuseLater(Expression written, Supplier<QueryException> refusal) {
+        if (written instanceof Expression.Parameter parameter && holds()) {
+            expressions.binding().parameters().require(parameter, value -> {
+                throw refusal.get();
+            });
+            return true;
+        }
+        return written instanceof Expression.Arithmetic sum
+                && (refuseLater(sum.left(), refusal) || refuseLater(sum.right(), refusal));
+    }
+
+    private void refuse(Expression written, TypeFamily own, RequiredType type) {
+        if (type.family() != TypeFamily.TIMESTAMP || !refuseLater(written, () -> type.refusal(own))) {
+            refuse(written.position(), own, type);
+        }
     }
 
     /** Does nothing in the older editions. */

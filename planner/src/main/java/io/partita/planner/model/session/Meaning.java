@@ -108,6 +108,7 @@ public enum Meaning {
             TYPED_NUMBERS,
             TRANSACTION_TIME,
             ARRAYS_FROM_ONE,
+            TYPED_ARRAYS,
             POSTGRESQL_TEXT,
             DECLARED_NAMES,
             INSERT_BY_POSITION,
