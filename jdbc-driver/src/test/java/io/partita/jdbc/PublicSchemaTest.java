@@ -59,6 +59,8 @@ class PublicSchemaTest {
         try (Connection connection = open(properties);
                 Statement statement = connection.createStatement()) {
             for (String sql : List.of(
+                    "CREATE TABLE public (id INT PRIMARY KEY, n INT, INDEX by_n (n))",
+                    "SELECT id FROM public.public.by_n",
                     "BACKUP TABLE public.staff",
                     "RESTORE TABLE public.staff AS public.former FROM BACKUP",
                     "CREATE VIEW pairs AS SELECT former.boss FROM staff, public.former, public.staff s",
