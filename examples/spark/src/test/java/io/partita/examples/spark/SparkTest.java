@@ -110,18 +110,18 @@ class SparkTest {
     void overwritingDeclaresTheNewColumns() throws SQLException {
         execute("CREATE TABLE prices (id BIGINT PRIMARY KEY, price INT, size INT)");
         SPARK.range(1)
-                .selectExpr("id", "CAST(1.75 AS DOUBLE) AS Price", "'large' AS size")
+                .selectExpr("id", "CAST(1.75 AS DOUBLE) AS Price", "'large' AS size", "'low' AS stock")
                 .write()
                 .mode("overwrite")
                 .jdbc(URL, "prices", NONE);
-        assertThat(read("prices").columns()).containsExactly("id", "Price", "size");
+        assertThat(read("prices").columns()).containsExactly("id", "Price", "size", "stock");
         assertThatThrownBy(() -> SPARK.range(1)
                         .selectExpr("'a' AS id")
                         .write()
                         .mode("overwrite")
                         .jdbc(URL, "prices", NONE))
                 .hasMessageContaining("the key column");
-        assertThat(rows(read("prices"))).containsExactly("0|1.75|large");
+        assertThat(rows(read("prices"))).containsExactly("0|1.75|large|low");
     }
 
     @Test

@@ -4,8 +4,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -15,16 +18,18 @@ final class NewColumns {
     private static final Pattern COLUMN =
             Pattern.compile("((?:\"[^\"]*\")+) ([A-Za-z ]+?(?:\\([\\d, ]+\\))?)(?: NOT NULL)? *(?:,|$)");
 
-    private NewColumns() {}
+    private final List<String> changes = new ArrayList<>();
+    private final Map<String, String> undeclared = new LinkedHashMap<>();
+    private final Map<String, String> formerNames = new HashMap<>();
 
     /**
-     * The clauses of ALTER TABLE for the empty table.
+     * Compares the columns of the new rows with those of the table.
      *
      * @throws SQLException if a key would have to change its type
      */
-    static List<String> of(Statement statement, String table, String columns) throws SQLException {
+    NewColumns(Statement statement, String table, String columns) throws SQLException {
         List<MatchResult> wanted = COLUMN.matcher(columns).results().toList();
-        List<String> changes = new ArrayList<>();
+        wanted.forEach(column -> undeclared.put(column.group(1), column.group(2)));
         try (ResultSet old = statement.executeQuery("DESCRIBE " + table)) {
             while (old.next()) {
                 String name = '"' + old.getString("column_name").replace("\"", "\"\"") + '"';
@@ -36,17 +41,35 @@ final class NewColumns {
                                 old.getString("type"),
                                 old.getString("key") != null
                                         || !old.getString("origin").equals("declared"),
-                                column,
-                                changes);
+                                column);
                     }
                 }
             }
         }
+    }
+
+    /** The clauses of ALTER TABLE for the empty table. */
+    List<String> changes() {
         return changes;
     }
 
-    private static void change(String name, String type, boolean isKey, MatchResult column, List<String> changes)
-            throws SQLException {
+    /** The clauses for the columns that the table does not declare. */
+    List<String> additions() {
+        return undeclared.entrySet().stream()
+                .map(column -> "ADD COLUMN " + column.getKey() + " " + column.getValue())
+                .toList();
+    }
+
+    /** Those of the new names that the table declares, as it spells them before the changes. */
+    List<String> presentNames(List<String> names) {
+        return names.stream()
+                .filter(name -> !undeclared.containsKey(name))
+                .map(name -> formerNames.getOrDefault(name, name))
+                .toList();
+    }
+
+    private void change(String name, String type, boolean isKey, MatchResult column) throws SQLException {
+        undeclared.remove(column.group(1));
         String newType = column.group(2);
         if (isKey && !holds(type, newType)) {
             throw new SQLException("the key column " + name + " is " + type + ", and the new rows have " + newType
@@ -55,6 +78,7 @@ final class NewColumns {
             changes.add("ALTER COLUMN " + name + " TYPE " + newType);
         }
         if (!isKey && !column.group(1).equals(name)) {
+            formerNames.put(column.group(1), name);
             changes.add("RENAME COLUMN " + name + " TO " + column.group(1));
         }
     }

@@ -14,6 +14,7 @@ import org.apache.spark.sql.execution.datasources.v2.jdbc.JDBCTableCatalog;
  */
 final class TableWrites {
     private static final Pattern QUOTED_NAME = Pattern.compile("(\"[^\"]*\")+");
+    private static final String UNKNOWN_COLUMN = "42703";
     private static final ThreadLocal<String> OVERWRITTEN = new ThreadLocal<>();
 
     private TableWrites() {}
@@ -46,14 +47,34 @@ final class TableWrites {
         }
         List<String> names =
                 QUOTED_NAME.matcher(columns).results().map(MatchResult::group).toList();
-        // The driver refuses to prepare an INSERT without the key.
+        NewColumns wanted = new NewColumns(statement, table, columns);
+        try {
+            requireKey(statement, table, names);
+        } catch (SQLException failure) {
+            if (!UNKNOWN_COLUMN.equals(failure.getSQLState())) {
+                throw failure;
+            }
+            // A table with closed columns has to declare the new ones.
+            requireKey(statement, table, wanted.presentNames(names));
+            alter(statement, table, wanted.additions());
+        }
+        statement.executeUpdate("TRUNCATE TABLE " + table);
+        alter(statement, table, wanted.changes());
+    }
+
+    /** The driver refuses to prepare an INSERT without the key. */
+    private static void requireKey(Statement statement, String table, List<String> names) throws SQLException {
+        String row = names.isEmpty()
+                ? "DEFAULT VALUES"
+                : "(" + String.join(", ", names) + ") VALUES ("
+                        + String.join(", ", Collections.nCopies(names.size(), "?")) + ")";
         statement
                 .getConnection()
-                .prepareStatement("INSERT INTO " + table + " (" + String.join(", ", names) + ") VALUES ("
-                        + String.join(", ", Collections.nCopies(names.size(), "?")) + ")")
+                .prepareStatement("INSERT INTO " + table + " " + row)
                 .close();
-        List<String> changes = NewColumns.of(statement, table, columns);
-        statement.executeUpdate("TRUNCATE TABLE " + table);
+    }
+
+    private static void alter(Statement statement, String table, List<String> changes) throws SQLException {
         for (String change : changes) {
             statement.executeUpdate("ALTER TABLE " + table + " " + change);
         }
