@@ -40,7 +40,7 @@ class PartitaDriverTest {
         assertThat(infos).hasSameSizeAs(ConnectionProperty.listed());
         assertThat(infos).allSatisfy(info -> assertThat(info.description).endsWith("."));
         assertThat(find(infos, "scanPolicy").value).isEqualTo("allow");
-        assertThat(find(infos, "scanPolicy").choices).containsExactly("reject", "warn", "allow");
+        assertThat(find(infos, "scanPolicy").choices).containsExactly("reject", "auto", "warn", "allow");
         assertThat(find(infos, "fetchSize").value).isEqualTo("50");
         assertThat(find(infos, "dialect").value).isEqualTo("sql");
         assertThat(infos).noneMatch(info -> info.name.equals("manner"));

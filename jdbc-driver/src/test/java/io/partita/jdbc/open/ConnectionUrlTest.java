@@ -193,7 +193,7 @@ class ConnectionUrlTest {
             jdbc:partita:mem:x?ssl=true                ; 22023 ; did you mean 'tls'?
             jdbc:partita:mem:x?foo=1                   ; 22023 ; there are [
             jdbc:partita:mem:x?colour=red              ; 22023 ; there are [dialect, edition
-            jdbc:partita:mem:x?scanPolicy=maybe        ; 22023 ; use reject or warn or allow
+            jdbc:partita:mem:x?scanPolicy=maybe        ; 22023 ; use reject or auto or warn or allow
             jdbc:partita:mem:x?fetchSize=-1            ; 22023 ; a whole number from 0
             jdbc:partita:mem:x?fetchSize=99999999999   ; 22023 ; fetchSize
             jdbc:partita:mem:x?scanSegments=1001       ; 22023 ; from 0 to 1000
