@@ -55,15 +55,16 @@ class PublicSchemaTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"edition=1", "edition=3", "dialect=postgresql"})
-    void aTableTakesItsSchemaInEveryPlace(String properties) throws SQLException {
+    void aTableTakesItsSchemaInEveryKindOfStatement(String properties) throws SQLException {
         try (Connection connection = open(properties);
                 Statement statement = connection.createStatement()) {
             for (String sql : List.of(
                     "CREATE TABLE public (id INT PRIMARY KEY, n INT, INDEX by_n (n))",
                     "SELECT id FROM public.public.by_n",
+                    "SELECT by_n.id FROM staff, public.by_n",
                     "BACKUP TABLE public.staff",
                     "RESTORE TABLE public.staff AS public.former FROM BACKUP",
-                    "CREATE VIEW pairs AS SELECT former.boss FROM staff, public.former, public.staff s",
+                    "CREATE VIEW pairs AS SELECT former.boss FROM public.staff, public.former, public.staff s",
                     "ALTER TABLE public.former RENAME boss TO chief",
                     "ALTER TABLE public.former RENAME TO older",
                     "CREATE TEMPORARY TABLE older (id INT PRIMARY KEY)")) {
@@ -71,8 +72,8 @@ class PublicSchemaTest {
             }
             for (String from : List.of(
                     "public.pairs WHERE boss = 1",
-                    "staff, \"public\".older",
-                    "(public.staff a JOIN staff b ON a.id = b.boss)")) {
+                    "public.staff, \"public\".older",
+                    "(public.staff a JOIN public.staff b ON a.id = b.boss)")) {
                 assertThat(statement.executeQuery("SELECT 1 FROM " + from).next())
                         .as(from)
                         .isTrue();

@@ -4,7 +4,6 @@ package io.partita.parser.internal;
 final class Builders {
     private final NameBuilder names;
     private final NameBuilder aliases;
-    private final boolean hasSchema;
     private final LiteralBuilder literals;
     private final ExpressionBuilder expressions;
     private final PredicateBuilder predicates;
@@ -27,7 +26,6 @@ final class Builders {
                 spelling == StatementReader.Spelling.FOLDED,
                 spelling.isPostgresql() && !ForeignSpellings.storesExpressions(tokens));
         aliases = new NameBuilder(source, spelling.isPostgresql());
-        hasSchema = spelling != StatementReader.Spelling.PARTIQL;
         literals = new LiteralBuilder(source, tokens, this);
         expressions = new ExpressionBuilder(source, this, spelling.isPostgresql());
         predicates = new PredicateBuilder(source, this);
@@ -112,10 +110,5 @@ final class Builders {
 
     NumberingBuilder numberings() {
         return numberings;
-    }
-
-    /** Whether {@code public} before a table is its schema. */
-    boolean hasSchema() {
-        return hasSchema;
     }
 }

@@ -227,11 +227,6 @@ final class RelationBuilder {
         Optional<Identifier> index = path.steps().isEmpty()
                 ? Optional.empty()
                 : Optional.of(((NameStep) path.steps().get(0)).name());
-        if (index.isPresent() && isSchema(path.root())) {
-            // After a comma or a parenthesis, the tokens alone do not tell the schema from a path.
-            builders.queries().scope().add(alias.orElse(index.get()));
-            return new TableReference(index.get(), Optional.empty(), alias, source.position(context));
-        }
         // The name of the schema is no table, so that a second of its views is not taken for a path.
         builders.queries()
                 .scope()
@@ -239,16 +234,6 @@ final class RelationBuilder {
                                 index.filter(view -> path.root().text().matches("(?i)information_schema|pg_catalog")))
                         .orElse(path.root()));
         return new TableReference(path.root(), index, alias, source.position(context));
-    }
-
-    /** After the schema, whose tokens are gone, the same word names a table. */
-    private boolean isSchema(Identifier name) {
-        return builders.hasSchema()
-                && name.text().equalsIgnoreCase("public")
-                && !source.text()
-                        .substring(0, name.position().offset())
-                        .stripTrailing()
-                        .endsWith(".");
     }
 
     /** A derived table sees the queries around it, and only a lateral one its neighbours. */
