@@ -5,6 +5,7 @@ import io.partita.engine.api.backup.Backup;
 import io.partita.engine.api.backup.BackupId;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.RecoveryWindow;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
 import io.partita.engine.partitions.archive.ArchivedDatabase;
@@ -217,7 +218,7 @@ final class BackupCommand extends CommandGroup {
         /** A verification reads each copy of the table, so its items are a sum. */
         private static String summary(ItemStore store, String name, long items) {
             int backups = store.backups().list(name).size();
-            boolean hasHistory = store.backups().window(name) != null;
+            boolean hasHistory = hasHistory(store, name);
             List<String> copies = new ArrayList<>();
             if (backups > 0) {
                 copies.add(backups + (backups == 1 ? " backup" : " backups"));
@@ -232,6 +233,18 @@ final class BackupCommand extends CommandGroup {
                     items == 1 ? "item" : "items",
                     String.join(" and ", copies),
                     backups + (hasHistory ? 1 : 0) > 1 ? " together" : "");
+        }
+
+        /** A dropped table has only backups. */
+        private static boolean hasHistory(ItemStore store, String name) {
+            try {
+                return store.backups().window(name) != null;
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                    throw failure;
+                }
+                return false;
+            }
         }
 
         private Stream<String> names(ItemStore store) {

@@ -232,4 +232,19 @@ INSERT INTO %1$s (fee, due) VALUES (2.5, 1);
         succeed("sql", memory + "copy?edition=3", "-f", dump);
         assertThat(answer(memory + "copy", IN_FORCE + "; SELECT note FROM t")).isEqualTo("3 sql undeclared");
     }
+
+    @Test
+    void anImportCreatesATableWithoutAKey() throws Exception {
+        Path people = Files.writeString(folder.resolve("people.csv"), "id,name\n1,Ann\n1,Ann\n");
+        succeed("import", memory + "?edition=3", people, "--table", "people", "--create");
+        assertThat(answer(memory, "SELECT SUM(id) FROM people")).isEqualTo("2");
+    }
+
+    @Test
+    void theLastBackupOfADroppedTableIsSound() throws Exception {
+        run(
+                file("data") + "?edition=3",
+                "CREATE TABLE gone (id INT PRIMARY KEY) WITH (pitr = true); INSERT INTO gone VALUES (1); DROP TABLE gone");
+        assertThat(succeed("backup", "verify", "--url", file("data"))).contains("gone: sound");
+    }
 }

@@ -2,9 +2,9 @@ package io.partita.planner.bind.context;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.parser.syntax.Expression;
+import io.partita.planner.model.dialect.RequiredType;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.expression.RequiredType;
 import io.partita.planner.model.expression.Scalar;
 import io.partita.planner.model.expression.ScalarFunctions;
 import io.partita.planner.model.type.ParameterDescription;

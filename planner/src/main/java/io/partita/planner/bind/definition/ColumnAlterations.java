@@ -34,6 +34,8 @@ import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.type.Domain;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeNames;
+import io.partita.planner.model.type.ValueForm;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -261,7 +263,12 @@ final class ColumnAlterations {
         boolean losesZone = draft.binding.has(Meaning.POSTGRESQL_TIMES)
                 && TypeNames.ofColumn(old, draft.isSqlTable()) == SqlType.TIMESTAMPTZ
                 && TypeNames.find(changed.typeName()) != SqlType.TIMESTAMPTZ;
-        if (using.isEmpty() && ColumnBinder.widens(old, changed) && !getsZone && !losesZone && keepsUserType) {
+        if (using.isEmpty()
+                && ColumnBinder.widens(old, changed)
+                && !getsZone
+                && !losesZone
+                && keepsUserType
+                && !changesRules(old, changed)) {
             slot.definition = changed;
             return;
         } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
@@ -294,6 +301,26 @@ final class ColumnAlterations {
         }
         constraints.rebuildThoseOf(slot.name());
         indexes.layOutAgain(slot.name());
+    }
+
+    /** Whether a rule may give another result for the same values. In edition 3, the text of a decimal shows its scale. */
+    private boolean changesRules(ColumnDefinition old, ColumnDefinition changed) {
+        if (!draft.isSqlTable()
+                || !draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
+                || old.type() != AttributeType.N
+                || ValueForm.of(SqlType.NUMBER, old.typeName()).scale()
+                        == ValueForm.of(SqlType.NUMBER, changed.typeName()).scale()) {
+            return false;
+        }
+        List<@Nullable String> rules = new ArrayList<>();
+        draft.editRules(text -> {
+            rules.add(text);
+            return text;
+        });
+        return rules.stream()
+                .anyMatch(text -> RuleText.columns(text).contains(old.name())
+                        && RuleText.parse(text) instanceof Expression.FunctionCall call
+                        && RuleText.isSwitch(call));
     }
 
     /** The column keeps its identity if it is declared with one again. */

@@ -21,6 +21,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.IndexBuckets;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.Meaning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -87,6 +88,7 @@ final class IndexAlterations {
         String name = index.name().map(Identifier::text).orElseGet(() -> draft.freeName(mentioned, suffix));
         String stored = TableKeys.indexName(name);
         refuseKeyIndex(stored, index.position());
+        requireDeclared(index);
         draft.notes.index(name, index);
         IndexBinder binder =
                 new IndexBinder(() -> KeyLayout.schema(draft), new KnownAttributeTypes(draft.scope()::columns));
@@ -116,6 +118,19 @@ final class IndexAlterations {
                     index.position());
         }
         return name;
+    }
+
+    /** In edition 3, an index of a closed table names only its columns, and attributes whose type it declares. */
+    private void requireDeclared(IndexDeclaration index) {
+        if (draft.isSqlTable()
+                && draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
+                && TableTraits.CLOSED.equals(draft.options.get(TableTraits.COLUMNS_TAG))) {
+            index.projection().ifPresent(clause -> clause.included().forEach(draft.scope()::name));
+            index.columns().stream()
+                    .filter(column -> column.type().isEmpty() && index.kind() == Statement.IndexKind.DEFAULT)
+                    .flatMap(column -> RuleText.roots(draft.scope().unqualified(column.value())).stream())
+                    .forEach(draft.scope()::name);
+        }
     }
 
     private QueryException taken(Identifier name, String existing) {

@@ -75,7 +75,7 @@ class HouseTest {
                 .filteredOn(type -> !List.of("io.partita.planner.compile", "io.partita.planner.model.session")
                         .contains(type.getPackageName()))
                 .map(JavaClass::getSimpleName)
-                .containsOnly("View", "DialectBinder");
+                .containsOnly("View", "StoredExpressions");
     }
 
     /** Other nested classes are known by the name of their outer class, but no reader sees that beside a private one. */

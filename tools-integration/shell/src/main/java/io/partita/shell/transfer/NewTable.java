@@ -1,5 +1,7 @@
 package io.partita.shell.transfer;
 
+import io.partita.jdbc.PartitaConnection;
+import io.partita.jdbc.open.ConnectionProperty;
 import io.partita.shell.source.ColumnType;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -82,7 +84,7 @@ public record NewTable(String table, List<KeyColumn> keys) {
     /** Makes the table, unless it is there. */
     public void create(Connection connection, KeySample records) throws SQLException {
         try (Statement statement = connection.createStatement()) {
-            statement.execute(keys.isEmpty() ? withoutKey(records) : statement());
+            statement.execute(keys.isEmpty() ? withoutKey(records) + openColumns(connection) : statement());
         }
     }
 
@@ -149,5 +151,12 @@ public record NewTable(String table, List<KeyColumn> keys) {
 
     private static String typeName(ColumnType type) {
         return type == ColumnType.TEXT ? "STRING" : type.name().toUpperCase(Locale.ROOT);
+    }
+
+    /** The table declares only one of the file's columns, and edition 3 would close it to the others. */
+    private static String openColumns(Connection connection) throws SQLException {
+        int edition =
+                Integer.parseInt(connection.unwrap(PartitaConnection.class).getProperty(ConnectionProperty.EDITION));
+        return edition < 3 ? "" : " WITH (columns = 'open')";
     }
 }

@@ -148,4 +148,23 @@ class EngineDefaultsTest {
             assertThat(Answers.attempt(connection, "SELECT label FROM bills")).isEqualTo("EUR 2.50");
         }
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        ALTER TABLE bills ALTER fee TYPE DECIMAL(7, 3); 2BP01
+        ALTER TABLE bills ALTER tip TYPE DECIMAL(7, 3); 23514
+        CREATE INDEX ON bills (tpi); 42703
+        CREATE INDEX ON bills (tip) INCLUDE (fe); 42703
+        UPDATE bills SET marks = ARRAY['x']; 22018
+        """)
+    void aTableKeepsItsDeclarations(String statement, String state) throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(
+                    connection,
+                    "CREATE TABLE bills (id INT PRIMARY KEY, marks INT[], fee DECIMAL(6, 2), tip DECIMAL(6, 2) CHECK (LENGTH('' || tip) < 5), shown TEXT GENERATED ALWAYS AS ('E' || fee) STORED)",
+                    "INSERT INTO bills (id, fee, tip) VALUES (1, 2.5, 2.5)",
+                    "CREATE INDEX ON bills (FEE, LOWER(bills.shown)) INCLUDE (ID)");
+            assertThat(Answers.attempt(connection, statement)).startsWith("!" + state);
+        }
+    }
 }

@@ -85,11 +85,16 @@ class PeersTest {
         assertThat(agreed).isGreaterThan(STATEMENTS / 2);
     }
 
-    /** Of the exceptions in {@code differences.md}, these statements meet the empty key and the scale of a parameter. */
+    /** Of the exceptions in {@code differences.md}, these statements meet the empty key, the scale of a parameter, and an error that no row needs. */
     private static boolean isListed(Drawn drawn, Effect ours, Effect theirs) {
         boolean hasFraction = drawn.parameters().stream()
                 .anyMatch(each -> each.parameter() instanceof BigDecimal number && number.scale() > 0);
+        boolean mayBeUnneeded =
+                drawn.text().matches(".* (AND|OR) .*") || theirs.rows().equals(List.of("0 rows"));
+        boolean isOfValue =
+                ours.refusal().matches("220(01|03|23) .*") || theirs.refusal().startsWith("22003");
         return ours.refusal().contains("empty")
+                || (mayBeUnneeded && isOfValue)
                 || (hasFraction && ours.withoutZeros().agreesWith(theirs.withoutZeros()));
     }
 }

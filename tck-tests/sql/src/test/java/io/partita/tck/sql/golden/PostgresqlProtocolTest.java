@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.sql.Types;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -50,12 +52,18 @@ class PostgresqlProtocolTest {
                 Statement statement = client.connection().createStatement()) {
             statement.setEscapeProcessing(false);
             statement.execute("SET TIME ZONE 'UTC'; SET application_name = ''");
+            String edition = "1";
             for (Block block : blocks) {
                 if (block.is("schema")) {
                     scenario.define(block);
                 } else if (block.is("data")) {
                     scenario.load(block);
                 } else if (isOfTheDialect(block)) {
+                    String wanted = Scenario.options(block).getOrDefault("edition", "1");
+                    if (!wanted.equals(edition)) {
+                        edition = wanted;
+                        statement.execute("SET partita.edition = " + edition);
+                    }
                     softly.assertThat(Report.essence(block.with(answer(statement, block))))
                             .as("line %d, %s", block.line(), block.title())
                             .isEqualTo(Report.essence(asSent(block)));
@@ -83,13 +91,27 @@ class PostgresqlProtocolTest {
 
     private static Map<String, List<String>> answer(Statement statement, Block block) {
         try {
-            return statement.execute(block.statement())
-                    ? Map.of(
-                            block.has(Report.UNORDERED) ? Report.UNORDERED : Report.ROWS,
-                            PgjdbcRows.lines(statement.getResultSet()))
-                    : Map.of(Report.COUNT, List.of(String.valueOf(statement.getUpdateCount())));
+            if (!block.has("parameters")) {
+                return outcome(statement.execute(block.statement()), statement, block);
+            }
+            try (PreparedStatement prepared = statement.getConnection().prepareStatement(block.statement())) {
+                int place = 0;
+                for (String literal : block.section("parameters")) {
+                    prepared.setObject(++place, literal, literal.matches("TRUE|FALSE") ? Types.BOOLEAN : Types.NUMERIC);
+                }
+                return outcome(prepared.execute(), prepared, block);
+            }
         } catch (SQLException refusal) {
             return Map.of(Report.ERROR, List.of(refusal.getSQLState()));
         }
+    }
+
+    private static Map<String, List<String>> outcome(boolean hasRows, Statement statement, Block block)
+            throws SQLException {
+        return hasRows
+                ? Map.of(
+                        block.has(Report.UNORDERED) ? Report.UNORDERED : Report.ROWS,
+                        PgjdbcRows.lines(statement.getResultSet()))
+                : Map.of(Report.COUNT, List.of(String.valueOf(statement.getUpdateCount())));
     }
 }

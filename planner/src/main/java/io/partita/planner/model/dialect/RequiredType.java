@@ -1,11 +1,21 @@
-package io.partita.planner.model.expression;
+package io.partita.planner.model.dialect;
 
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.StringValue;
-import io.partita.planner.model.dialect.TypedInput;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.ArrayOperator;
+import io.partita.planner.model.expression.Conversions;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Scalar;
+import io.partita.planner.model.expression.ScalarFunction;
+import io.partita.planner.model.expression.SpelledTimes;
+import io.partita.planner.model.expression.Spread;
+import io.partita.planner.model.expression.TextReadings;
+import io.partita.planner.model.expression.TimeValues;
+import io.partita.planner.model.expression.TypedText;
 import io.partita.planner.model.type.ArrayText;
 import io.partita.planner.model.type.SqlType;
 import io.partita.planner.model.type.TypeFamily;
@@ -37,7 +47,7 @@ public record RequiredType(TypeFamily family, boolean isUuid, String place, bool
         if (readsPostgresql && family != TypeFamily.TEXT && ArrayText.begins(value)) {
             return ArrayOperator.map(ArrayOperator.list(value, anySession()), this::convert);
         }
-        return value.type() == AttributeType.L || Conversions.isSet(value)
+        return value.type() != AttributeType.M && TypeFamily.of(SqlType.of(value.type())) == TypeFamily.DOCUMENT
                 ? AttributeValue.of(
                         Spread.elements(value).stream().map(this::convert).toList())
                 : readsPostgresql && ArrayText.begins(value) ? value : convert(value);
