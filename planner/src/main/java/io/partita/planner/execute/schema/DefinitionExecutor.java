@@ -3,6 +3,7 @@ package io.partita.planner.execute.schema;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.schema.change.TableChanges;
@@ -37,6 +38,7 @@ public final class DefinitionExecutor {
     private final StoredTexts texts;
     private final ViewSuccession views;
     private final Execution execution;
+    private final List<String> dropped = new ArrayList<>();
     private final Function<Plan.Filling, RowSource> queries;
 
     /**
@@ -77,11 +79,19 @@ public final class DefinitionExecutor {
             } else {
                 dispatch(plan);
             }
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
+        } catch (StoreException | QueryException failure) {
+            throw namingDropped(QueryException.ofEither(failure));
         } finally {
             changes.releaseLocks();
         }
+    }
+
+    /** Only a draft gives back the tables that a failed statement has dropped. */
+    private QueryException namingDropped(QueryException failure) {
+        return dropped.isEmpty() || execution.isInDraft()
+                ? failure
+                : failure.reworded(
+                        failure.getMessage() + "; the statement has already dropped " + String.join(", ", dropped));
     }
 
     private void dispatch(Plan.Defining plan) {
@@ -92,6 +102,7 @@ public final class DefinitionExecutor {
         } else if (plan instanceof Plan.DroppingTable dropping) {
             views.beforeDrop(dropping.table());
             lifecycle.drop(dropping, texts::tablesOf);
+            dropped.add('"' + StoredNames.shown(dropping.table()) + '"');
         } else if (plan instanceof Plan.Unchanged) {
             // Ends the life of the cached plan: the next execution may have something to do.
             catalog.invalidateAll();

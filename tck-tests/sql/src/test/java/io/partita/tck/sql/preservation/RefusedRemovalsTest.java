@@ -1,6 +1,7 @@
 package io.partita.tck.sql.preservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -53,6 +54,24 @@ class RefusedRemovalsTest {
                         .hasMessageContaining("stays without its column");
             }
             assertThat(Answers.attempt(admin, "SELECT id FROM own2")).startsWith("!42P01");
+        }
+    }
+
+    @Test
+    void aDropThatFailsLaterNamesTheTablesThatAreGone(@TempDir Path directory) throws Exception {
+        String grants = Installation.statement("Allow", "*", "own*") + ","
+                + Installation.statement("Allow", "Describe* List* GetItem Scan", "*");
+        try (Installation server = new Installation("", directory, Map.of("ann", grants));
+                Connection admin = server.connectToPort("admin", 0, "");
+                Connection ann = server.connectToPort("ann", 0, "");
+                Statement statement = ann.createStatement()) {
+            Answers.run(
+                    admin,
+                    "CREATE TABLE own1 (id INT PRIMARY KEY)",
+                    "CREATE TABLE own2 (id INT PRIMARY KEY)",
+                    "CREATE TABLE child (id INT PRIMARY KEY REFERENCES own2)");
+            assertThatThrownBy(() -> statement.execute("DROP TABLE own1, own2 CASCADE"))
+                    .hasMessageContaining("already dropped \"own1\"");
         }
     }
 }
