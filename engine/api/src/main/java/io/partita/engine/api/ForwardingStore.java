@@ -6,6 +6,8 @@ import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
@@ -142,6 +144,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public LockAnswer lock(LockRequest request) {
         return delegate.lock(request);
+    }
+
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        return delegate.draft(request);
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.partita.engine.api.activity.ActivitySource;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -210,6 +212,15 @@ public interface ItemStore extends AutoCloseable {
      */
     default LockAnswer lock(LockRequest request) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no queues of locks");
+    }
+
+    /**
+     * Takes a step of a draft.
+     *
+     * @throws StoreException NOT_SUPPORTED except on Partita's engine, and while a cluster has a node of an older release
+     */
+    default DraftAnswer draft(DraftRequest request) {
+        throw new StoreException(ErrorCode.NOT_SUPPORTED, capabilities().endpoint() + " has no forks of tables");
     }
 
     private StoreException noTransactions() {

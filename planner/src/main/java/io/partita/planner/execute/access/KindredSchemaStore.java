@@ -51,10 +51,7 @@ public final class KindredSchemaStore extends ReadThroughStore {
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
-        return sent(
-                request.writes(),
-                writes -> super.commit(
-                        new TransactWriteRequest(writes, request.token(), request.reads(), request.source())));
+        return sent(request.writes(), writes -> super.commit(request.withWrites(writes)));
     }
 
     private <T> T sent(List<WriteRequest> planned, Function<List<WriteRequest>, T> send) {

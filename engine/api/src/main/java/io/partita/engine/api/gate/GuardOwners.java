@@ -1,6 +1,7 @@
 package io.partita.engine.api.gate;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.restore.RestoreMark;
@@ -46,7 +47,8 @@ public final class GuardOwners {
 
     /** Whether a name is that of a guard table, under any prefix. */
     public static boolean isGuardTable(String name) {
-        return name.contains(SystemTable.GUARDS) && NAME.matcher(name).matches();
+        return name.contains(SystemTable.GUARDS)
+                && NAME.matcher(ForkName.tableOf(name)).matches();
     }
 
     /** The stored name of the guard table that a table holds, or null. A restored copy only names that of its source. */

@@ -1,5 +1,6 @@
 package io.partita.engine.api.request;
 
+import io.partita.engine.api.draft.Publication;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,12 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param reads what a commit depends on beside the conditions of its writes, or null. If a page has changed, the commit fails with
  *     TRANSACTION_CONFLICT
  * @param source what the gate has made the writes of, or null if they are the client's own
+ * @param publication the forks that a commit publishes, or null. With it, there may be no writes
  */
 public record TransactWriteRequest(
         List<WriteRequest> writes,
         @Nullable RequestToken token,
         @Nullable RangeReads reads,
-        @Nullable Source source) {
+        @Nullable Source source,
+        @Nullable Publication publication) {
     public static final int MAX_WRITES = 100;
 
     /** The most bytes of all items together: 4 MB. */
@@ -33,6 +36,22 @@ public record TransactWriteRequest(
 
     public TransactWriteRequest(List<WriteRequest> writes, @Nullable RequestToken token, @Nullable RangeReads reads) {
         this(writes, token, reads, null);
+    }
+
+    public TransactWriteRequest(
+            List<WriteRequest> writes,
+            @Nullable RequestToken token,
+            @Nullable RangeReads reads,
+            @Nullable Source source) {
+        this(writes, token, reads, source, null);
+    }
+
+    public TransactWriteRequest withWrites(List<WriteRequest> others) {
+        return new TransactWriteRequest(others, token, reads, source, publication);
+    }
+
+    public TransactWriteRequest publishing(@Nullable Publication forks) {
+        return new TransactWriteRequest(writes, token, reads, source, forks);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.partita.engine.api.validation;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.ItemSize;
@@ -52,7 +53,7 @@ public final class TableValidation {
      * @throws StoreException VALIDATION
      */
     public static void check(TableDefinition table) {
-        checkTableName(table.name());
+        checkTableName(ForkName.tableOf(table.name()));
         checkKey(table.key(), 1);
         checkNullable(table.key(), table.key());
         Set<String> names = new HashSet<>();
