@@ -35,7 +35,8 @@ public interface OrderedStore extends OrderedReads, AutoCloseable {
     /** What earlier releases would misread, from the oldest on. */
     enum Format {
         ORDERED_KEYS,
-        CONVERSIONS
+        CONVERSIONS,
+        RUNS
     }
 
     /** Durably marks the store as one that earlier releases refuse. The caller does so before it first stores such data. */

@@ -34,8 +34,8 @@ final class NodeDirectory {
 
     private static final String FIRST_VERSION = "partita node\nversion 1\n";
 
-    /** Version 2 may have ordered keys, and version 3 conversions. An older release would take such replicas for damaged. */
-    private static final Pattern KNOWN_VERSION = Pattern.compile("^partita node\nversion ([123])\n");
+    /** Version 2 may have ordered keys, version 3 conversions, and version 4 runs and forks. An older release would take such replicas for damaged. */
+    private static final Pattern KNOWN_VERSION = Pattern.compile("^partita node\nversion ([1-4])\n");
 
     private final NodeDisk disk;
     private final Path path;
@@ -80,7 +80,7 @@ final class NodeDirectory {
 
     /** Keeps older releases out, once the cluster has a feature level that they would misread. For one thread. */
     void follow(int featureLevel) {
-        int needed = featureLevel >= FeatureLevel.CONVERSIONS ? 3 : featureLevel >= FeatureLevel.ORDERED_KEYS ? 2 : 1;
+        int needed = Math.max(1, 2 + Math.min(featureLevel, FeatureLevel.RUNS) - FeatureLevel.ORDERED_KEYS);
         if (version < needed) {
             Matcher found = KNOWN_VERSION.matcher(Objects.requireNonNullElse(disk.read(path.resolve(IDENTITY)), ""));
             if (found.find() && Integer.parseInt(found.group(1)) < needed) {

@@ -66,8 +66,8 @@ class DataDirectoryTest {
     void refusesAVersionThatItDoesNotKnow() throws IOException {
         Path directory = parent.resolve("later");
         OrderedStores.at(directory).close();
-        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 5\n");
-        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 4'");
+        Files.writeString(directory.resolve("FORMAT"), "partita store\nversion 6\n");
+        assertRefused(directory, ErrorCode.FOREIGN_DATA, "this program reads only up to 'version 5'");
     }
 
     @Test
@@ -84,6 +84,11 @@ class DataDirectoryTest {
         }
         OrderedStores.at(directory).close();
         assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 4\n");
+        try (OrderedStore store = OrderedStores.at(directory)) {
+            store.raiseFormat(OrderedStore.Format.RUNS);
+        }
+        OrderedStores.at(directory).close();
+        assertThat(directory.resolve("FORMAT")).hasContent("partita store\nversion 5\n");
     }
 
     @Test
