@@ -72,11 +72,10 @@ public final class LocalTransaction implements SessionTransaction {
 
     private Outcome rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         if (draft != null) {
-            draft.rehearse(query, parameters, execution);
-        } else if (hasWrites()) {
-            try (Draft copy = Draft.forRehearsal(engine, transaction)) {
-                copy.rehearse(query, parameters, execution);
-            }
+            draft.flush(execution);
+}
+if (hasWrites()) {
+query.in(engine()).rehearse(parameters, execution, transaction);
         }
         return new Outcome.Done();
     }

@@ -1,5 +1,7 @@
 package io.partita.planner.execute;
 
+import io.partita.planner.execute.schema.change.TableRehearsal;
+import io.partita.planner.execute.schema.DefinitionRehearsal;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
@@ -273,7 +275,18 @@ public final class PlanExecutor {
         return results;
     }
 
-    private PlanExecutor forEachRow(WritePlan write, Execution execution) {
+    /** Does what {@link DefinitionRehearsal} says, as a statement of a transaction on a store for rehearsals. */
+public Outcome rehearse(Plan.Defining plan, Arguments arguments, Execution execution) {
+    Function<Plan.Filling, RowSource> queries = filling -> new QueriedItems(allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
+    return translating(() -> {
+        new DefinitionRehearsal(catalog,
+            new DefinitionExecutor(catalog, clock, upkeep(execution), transactions::newLocks, definitions, queries),
+            new TableRehearsal(catalog, clock, context(store, arguments, execution, true), transactions::newLocks), queries).run(plan);
+        return new Outcome.Done();
+    });
+}
+
+private PlanExecutor forEachRow(WritePlan write, Execution execution) {
         return ConstrainedWrites.areNeeded(write)
                 ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
                         .forEachRow(transaction, direct(execution).store))
