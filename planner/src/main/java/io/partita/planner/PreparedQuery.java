@@ -1,6 +1,5 @@
 package io.partita.planner;
 
-import io.partita.planner.execute.schema.RehearsalStore;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
@@ -15,6 +14,7 @@ import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.inspect.explain.PlanExplanation;
 import io.partita.planner.execute.inspect.forecast.Forecast;
+import io.partita.planner.execute.schema.RehearsalStore;
 import io.partita.planner.execute.write.OutdatedPlans;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -217,25 +217,31 @@ public final class PreparedQuery {
     }
 
     /** Fails if the rows that a transaction sees would refuse this definition. Neither the store nor the transaction changes. */
-public void rehearse(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
-    follow();
-    Transaction copy = transaction.copy();
-    try {
-        QueryEngine apart = engine.over(new RehearsalStore(engine.transactions().store()), copy);
-        CompiledStatement statement = source().prepareIn(apart).current();
-        requireAll(statement, parameters);
-        enter(copy, execution);
-        if (executed(statement.plan()) instanceof Plan.Defining definition) {
-            Outcome unused = execution.apply(() -> copy.execute(text, false, options.transactions(),
-                store -> apart.executor().in(copy, store).rehearse(definition, arguments(statement, parameters, execution), execution)));
+    public void rehearse(List<@Nullable AttributeValue> parameters, Execution execution, Transaction transaction) {
+        follow();
+        Transaction copy = transaction.copy();
+        try {
+            QueryEngine apart =
+                    engine.over(new RehearsalStore(engine.transactions().store()), copy);
+            CompiledStatement statement = source().prepareIn(apart).current();
+            requireAll(statement, parameters);
+            enter(copy, execution);
+            if (executed(statement.plan()) instanceof Plan.Defining definition) {
+                Outcome unused = execution.apply(() -> copy.execute(
+                        text,
+                        false,
+                        options.transactions(),
+                        store -> apart.executor()
+                                .in(copy, store)
+                                .rehearse(definition, arguments(statement, parameters, execution), execution)));
+            }
+        } finally {
+            copy.discard();
+            execution.forgetBlocks();
         }
-    } finally {
-        copy.discard();
-        execution.forgetBlocks();
     }
-}
 
-/** A write may have waited for the lock of a definition. It is then taken back and planned again, so that the commit does not fail. */
+    /** A write may have waited for the lock of a definition. It is then taken back and planned again, so that the commit does not fail. */
     private <T> T asStatementOf(Transaction transaction, Execution execution, Function<PlanExecutor, T> statement) {
         while (true) {
             Savepoint before = transaction.save();

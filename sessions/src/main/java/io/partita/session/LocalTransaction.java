@@ -73,9 +73,9 @@ public final class LocalTransaction implements SessionTransaction {
     private Outcome rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         if (draft != null) {
             draft.flush(execution);
-}
-if (hasWrites()) {
-query.in(engine()).rehearse(parameters, execution, transaction);
+        }
+        if (hasWrites()) {
+            query.in(engine()).rehearse(parameters, execution, transaction);
         }
         return new Outcome.Done();
     }

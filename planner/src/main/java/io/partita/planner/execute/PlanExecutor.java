@@ -1,7 +1,5 @@
 package io.partita.planner.execute;
 
-import io.partita.planner.execute.schema.change.TableRehearsal;
-import io.partita.planner.execute.schema.DefinitionRehearsal;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
@@ -34,9 +32,11 @@ import io.partita.planner.execute.query.read.StepRows;
 import io.partita.planner.execute.schema.BackupExecutor;
 import io.partita.planner.execute.schema.DatabaseExecutor;
 import io.partita.planner.execute.schema.DefinitionExecutor;
+import io.partita.planner.execute.schema.DefinitionRehearsal;
 import io.partita.planner.execute.schema.ShortNames;
 import io.partita.planner.execute.schema.StoredTexts;
 import io.partita.planner.execute.schema.change.TableChanges;
+import io.partita.planner.execute.schema.change.TableRehearsal;
 import io.partita.planner.execute.schema.restore.TableAdoption;
 import io.partita.planner.execute.write.EntityItems;
 import io.partita.planner.execute.write.OutdatedPlans;
@@ -276,17 +276,23 @@ public final class PlanExecutor {
     }
 
     /** Does what {@link DefinitionRehearsal} says, as a statement of a transaction on a store for rehearsals. */
-public Outcome rehearse(Plan.Defining plan, Arguments arguments, Execution execution) {
-    Function<Plan.Filling, RowSource> queries = filling -> new QueriedItems(allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
-    return translating(() -> {
-        new DefinitionRehearsal(catalog,
-            new DefinitionExecutor(catalog, clock, upkeep(execution), transactions::newLocks, definitions, queries),
-            new TableRehearsal(catalog, clock, context(store, arguments, execution, true), transactions::newLocks), queries).run(plan);
-        return new Outcome.Done();
-    });
-}
+    public Outcome rehearse(Plan.Defining plan, Arguments arguments, Execution execution) {
+        Function<Plan.Filling, RowSource> queries = filling ->
+                new QueriedItems(allRows(filling.query(), context(arguments, execution, true)), filling.attributes());
+        return translating(() -> {
+            new DefinitionRehearsal(
+                            catalog,
+                            new DefinitionExecutor(
+                                    catalog, clock, upkeep(execution), transactions::newLocks, definitions, queries),
+                            new TableRehearsal(
+                                    catalog, clock, context(store, arguments, execution, true), transactions::newLocks),
+                            queries)
+                    .run(plan);
+            return new Outcome.Done();
+        });
+    }
 
-private PlanExecutor forEachRow(WritePlan write, Execution execution) {
+    private PlanExecutor forEachRow(WritePlan write, Execution execution) {
         return ConstrainedWrites.areNeeded(write)
                 ? on(constrained(write, Arguments.of(List.of(), clock.instant(), execution), execution)
                         .forEachRow(transaction, direct(execution).store))

@@ -1,6 +1,7 @@
 package io.partita.engine.cache;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
@@ -59,12 +60,16 @@ final class CachedTables {
         Arrays.setAll(collections, stripe -> new LastChange(now));
     }
 
+    static boolean isNeverCached(String table) {
+        return SystemTable.holdsDriverState(table) || ForkName.isFork(table);
+    }
+
     /** A table for a request, or null if the request is to pass by. */
     @Nullable
     CachedTable use(String name) {
         CachedTable table = tables.get(name);
         if (table == null) {
-            return SystemTable.holdsDriverState(name) ? null : describe(name);
+            return isNeverCached(name) ? null : describe(name);
         }
         table.use(nanoTime.getAsLong());
         return table;

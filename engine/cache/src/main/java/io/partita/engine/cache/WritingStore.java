@@ -2,6 +2,7 @@ package io.partita.engine.cache;
 
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.PrimaryKey;
@@ -14,7 +15,6 @@ import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
-import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.cache.CachedTable.ItemKey;
@@ -95,7 +95,10 @@ final class WritingStore extends ForwardingStore {
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
-        return through(request.writes(), () -> super.commit(request), (consumed, position) -> Ending.OVER);
+        return changing(
+                request.published(),
+                true,
+                () -> through(request.writes(), () -> super.commit(request), (consumed, position) -> Ending.OVER));
     }
 
     private <T> T through(List<WriteRequest> writes, Supplier<T> call, BiFunction<T, Integer, Ending> endings) {
@@ -146,7 +149,7 @@ final class WritingStore extends ForwardingStore {
             if (!key.table().equals(parts.tables().known(name))) {
                 parts.tables().invalidate(name, key.key(), doubt, bytes -> false);
             }
-        } else if (SystemTable.holdsDriverState(name)) {
+        } else if (CachedTables.isNeverCached(name)) {
             return;
         } else {
             parts.tables().forget(name, doubt);
@@ -164,32 +167,47 @@ final class WritingStore extends ForwardingStore {
 
     @Override
     public TableDescription createTable(TableDefinition definition) {
-        return changing(List.of(definition.name()), () -> super.createTable(definition));
+        return changing(List.of(definition.name()), false, () -> super.createTable(definition));
     }
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
-        return changing(List.of(update.table(), update.nameAfter()), () -> super.updateTable(update));
+        return changing(List.of(update.table(), update.nameAfter()), false, () -> super.updateTable(update));
     }
 
     @Override
     public void deleteTable(String table) {
-        changing(List.of(table), () -> {
+        changing(List.of(table), false, () -> {
             super.deleteTable(table);
             return table;
         });
     }
 
-    private <T> T changing(List<String> tables, Supplier<T> change) {
+    /** @param writesRows whether items may still change after an unknown outcome */
+    private <T> T changing(List<String> tables, boolean writesRows, Supplier<T> change) {
+        boolean isUnknown = false;
         try {
             return change.get();
+        } catch (StoreException failure) {
+            isUnknown = writesRows && Ending.of(failure) == Ending.UNKNOWN;
+            throw failure;
         } finally {
-            tables.forEach(table -> parts.tables().forget(table, 0));
-            listener.written(tables.stream()
-                    .distinct()
-                    .map(table -> new CacheListener.Change(table, null, false))
-                    .toList());
+            if (!tables.isEmpty()) {
+                forget(
+                        tables.stream()
+                                .filter(table -> !ForkName.isFork(table))
+                                .distinct()
+                                .toList(),
+                        isUnknown);
+            }
         }
+    }
+
+    private void forget(List<String> tables, boolean isUnknown) {
+        tables.forEach(table -> parts.tables().forget(table, isUnknown ? CachedTables.DOUBT_NANOS : 0));
+        listener.written(tables.stream()
+                .map(table -> new CacheListener.Change(table, null, isUnknown))
+                .toList());
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.partita.engine.api.region.RegionReplica;
 import io.partita.engine.api.region.Regions;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.api.validation.TableValidation;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
@@ -39,6 +40,8 @@ public final class RegionalStore extends ReadThroughStore implements Regions {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         if (update instanceof TableUpdate.AddReplica add) {
+            // This refuses a fork.
+            TableValidation.checkTableName(add.table());
             new ReplicaChanges(parts).add(add.table(), add.region());
         } else if (update instanceof TableUpdate.DropReplica drop) {
             new ReplicaChanges(parts).drop(drop.table(), drop.region());

@@ -8,6 +8,8 @@ import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
@@ -47,6 +49,7 @@ import io.partita.engine.remote.item.BatchWrites;
 import io.partita.engine.remote.item.ConcurrentWrites;
 import io.partita.engine.remote.item.ExactCounts;
 import io.partita.engine.remote.item.FailedConditions;
+import io.partita.engine.remote.item.RemoteDrafts;
 import io.partita.engine.remote.item.RemoteItemReads;
 import io.partita.engine.remote.item.RemoteItemWrites;
 import io.partita.engine.remote.item.RemoteLocks;
@@ -88,6 +91,7 @@ final class RemoteStore implements ItemStore, SessionDialler {
     private final WritePages independent;
     private final RemoteTransactions transactions;
     private final RemoteSnapshots snapshots;
+    private final RemoteDrafts drafts;
     private final RemoteTableControl tables;
     private final Streams streams;
     private final RemoteBackups backups;
@@ -116,6 +120,7 @@ final class RemoteStore implements ItemStore, SessionDialler {
                 tables.recentSchemas(),
                 new ConcurrentWrites(writes, knownKeys, workers, WRITE_PARALLELISM));
         this.transactions = new RemoteTransactions(nodes, knownKeys, probe, pages, tables.recentSchemas());
+        this.drafts = new RemoteDrafts(nodes, probe, knownKeys);
         this.snapshots = new RemoteSnapshots(nodes, probe, nanoTime);
         this.streams = new RemoteStreams(nodes, probe);
         this.regions = new RemoteRegions(nodes, probe);
@@ -191,6 +196,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return transactions.write(request);
+    }
+
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        return drafts.answer(request);
     }
 
     @Override

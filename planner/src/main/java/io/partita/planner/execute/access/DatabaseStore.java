@@ -2,8 +2,11 @@ package io.partita.planner.execute.access;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ReadThroughStore;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.table.TableDefinition;
@@ -48,15 +51,37 @@ public final class DatabaseStore extends ReadThroughStore {
             if (databases.exists(databases.current())) {
                 return created;
             }
-            discard(definition);
+            discard(definition.name());
         }
-        QueryException gone = QueryException.unknownDatabase(databases.current());
-        throw new StoreException(ErrorCode.VALIDATION, gone.getMessage(), gone);
+        throw gone();
     }
 
-    private void discard(TableDefinition table) {
+    /** A drop does not see the forks of new tables. If it ends during their commit, it counts as the later one. */
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        Publication publication = request.publication();
+        if (publication != null && !databases.exists(databases.current())) {
+            throw gone();
+        }
+        Consumed consumed = super.commit(request);
         try {
-            deleteTable(table.name());
+            if (publication != null && !databases.exists(databases.current())) {
+                publication.names().forEach(this::discard);
+            }
+        } catch (StoreException unreachable) {
+            // The commit has happened, so it must not fail.
+        }
+        return consumed;
+    }
+
+    private StoreException gone() {
+        QueryException gone = QueryException.unknownDatabase(databases.current());
+        return new StoreException(ErrorCode.VALIDATION, gone.getMessage(), gone);
+    }
+
+    private void discard(String table) {
+        try {
+            deleteTable(table);
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                 throw failure;

@@ -1,17 +1,18 @@
 package io.partita.planner.execute.schema;
 
-import io.partita.planner.model.error.QueryErrorCode;
-import java.util.Set;
-import java.util.HashSet;
-import io.partita.planner.model.plan.Plan;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.planner.execute.schema.change.TableRehearsal;
 import io.partita.planner.execute.write.RowSource;
 import io.partita.planner.model.catalog.SqlCatalog;
-import java.util.function.Predicate;
+import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
-import io.partita.planner.execute.schema.change.TableRehearsal;
+import io.partita.planner.model.plan.Plan;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Function;
-import io.partita.engine.api.validation.TableValidation;
+import java.util.function.Predicate;
+
 /**
  * Fails if a definition would fail for its rows or for a name that is taken. It changes nothing.
  *
@@ -19,7 +20,11 @@ import io.partita.engine.api.validation.TableValidation;
  * @param executor executes the steps for views and sequences on that store
  * @param tables reads the rows as the transaction sees them, and so do the queries
  */
-public record DefinitionRehearsal(SqlCatalog catalog, DefinitionExecutor executor, TableRehearsal tables, Function<Plan.Filling, RowSource> queries) {
+public record DefinitionRehearsal(
+        SqlCatalog catalog,
+        DefinitionExecutor executor,
+        TableRehearsal tables,
+        Function<Plan.Filling, RowSource> queries) {
     public void run(Plan.Defining plan) {
         Set<String> dropped = new HashSet<>();
         Predicate<String> isTaken = name -> !dropped.contains(name) && tables.exists(name);
@@ -60,7 +65,11 @@ public record DefinitionRehearsal(SqlCatalog catalog, DefinitionExecutor executo
         if (!after.name().equals(plan.before().name()) && isTaken.test(after.name())) {
             throw duplicate(after.name());
         }
-        tables.change(plan, plan.sequence() == null ? after : TableLifecycle.withSequence(after, catalog.sequences().createUnderFreeName(plan.sequence())));
+        tables.change(
+                plan,
+                plan.sequence() == null
+                        ? after
+                        : TableLifecycle.withSequence(after, catalog.sequences().createUnderFreeName(plan.sequence())));
     }
 
     private static QueryException duplicate(String table) {

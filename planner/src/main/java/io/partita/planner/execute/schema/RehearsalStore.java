@@ -1,35 +1,36 @@
 package io.partita.planner.execute.schema;
 
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.request.WriteOutcome;
-import org.jspecify.annotations.Nullable;
-import io.partita.engine.api.error.ErrorCode;
-import io.partita.engine.api.request.GetRequest;
-import java.util.Optional;
-import io.partita.engine.api.request.Consumed;
-import io.partita.engine.api.request.TransactWriteRequest;
-import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.write.transaction.ItemId;
-import io.partita.engine.api.request.TransactWriteResponse;
-import io.partita.engine.api.table.TableDefinition;
-import java.util.Collections;
-import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.system.SystemTable;
-import java.util.concurrent.ConcurrentHashMap;
-import io.partita.engine.api.request.GetResponse;
-import io.partita.engine.api.request.TableUpdate;
-import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
-import io.partita.planner.execute.write.transaction.WriteEvaluation;
-import io.partita.engine.api.table.TableDescription;
-import java.util.Map;
-import java.util.List;
-import io.partita.engine.api.ForwardingStore;
-import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
+import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.WriteOutcome;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.execute.write.transaction.WriteEvaluation;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /** Keeps the writes of sequences and views in memory, and refuses all other changes. Safe for any number of threads. */
 public final class RehearsalStore extends ForwardingStore {
     private final Map<ItemId, Optional<Item>> written = new ConcurrentHashMap<>();
@@ -42,7 +43,8 @@ public final class RehearsalStore extends ForwardingStore {
     public GetResponse get(GetRequest request) {
         ItemId id = new ItemId(request.table(), request.key());
         return written.containsKey(id)
-                ? new GetResponse(written.get(id).map(request.projection()::apply).orElse(null), Consumed.NOTHING)
+                ? new GetResponse(
+                        written.get(id).map(request.projection()::apply).orElse(null), Consumed.NOTHING)
                 : super.get(request);
     }
 
@@ -65,14 +67,17 @@ public final class RehearsalStore extends ForwardingStore {
 
     /** It reads a sequence by drawing no numbers, because the user may have no other right on it. */
     private @Nullable Item stored(ItemId id, WriteRequest request) {
-        if (request instanceof WriteRequest.UpdateItem drawing && drawing.update().actions().stream().allMatch(Update.Add.class::isInstance)) {
+        if (request instanceof WriteRequest.UpdateItem drawing
+                && drawing.update().actions().stream().allMatch(Update.Add.class::isInstance)) {
             Update none = new Update(drawing.update().actions().stream()
                     .<Update.Action>map(action -> new Update.Add(action.path(), AttributeValue.of(0)))
                     .toList());
-            return super.write(new WriteRequest.UpdateItem(id.table(), id.key(), none, drawing.options())).attributes();
+            return super.write(new WriteRequest.UpdateItem(id.table(), id.key(), none, drawing.options()))
+                    .attributes();
         }
         try {
-            return super.get(new GetRequest(id.table(), id.key(), Projection.ALL, true)).item();
+            return super.get(new GetRequest(id.table(), id.key(), Projection.ALL, true))
+                    .item();
         } catch (StoreException failure) {
             if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                 throw failure;

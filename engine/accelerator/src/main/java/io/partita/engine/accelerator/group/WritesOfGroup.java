@@ -3,6 +3,7 @@ package io.partita.engine.accelerator.group;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.BatchWriteRequest;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The store below the cache of a group's node. A replica sends its writes through the primary. It makes changes of
- * tables itself, as well as commits that are too large for a message or depend on a snapshot, and then announces their tables.
+ * tables itself, as well as commits that are too large for a message, depend on a snapshot or publish forks, and then announces their tables.
  */
 final class WritesOfGroup extends ForwardingStore {
     private static final int MAX_REQUEST_BYTES = 8 << 20;
@@ -94,8 +95,10 @@ final class WritesOfGroup extends ForwardingStore {
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
-        return request.reads() != null
-                ? directly(request.writes().stream().map(WriteRequest::table), () -> upstream.commit(request))
+        return request.reads() != null || request.publication() != null
+                ? directly(
+                        Stream.concat(request.writes().stream().map(WriteRequest::table), request.published().stream()),
+                        () -> upstream.commit(request))
                 : send(new WriteCall(WriteCall.Kind.COMMIT, request.writes(), request.token()))
                         .get(0)
                         .response()
@@ -163,6 +166,7 @@ final class WritesOfGroup extends ForwardingStore {
             if (!primary.isInOffice()) {
                 boolean mayComeLater = isUnknown;
                 link.announce(tables.distinct()
+                        .filter(table -> !ForkName.isFork(table))
                         .map(table -> new CacheListener.Change(table, null, mayComeLater))
                         .toList());
             }

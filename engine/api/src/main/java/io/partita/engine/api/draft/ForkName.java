@@ -37,7 +37,7 @@ public record ForkName(String table, String draft, int number) {
 
     /** Replaces the forks in a message by their tables. */
     public static String hiddenIn(String message) {
-        return SUFFIX.matcher(message).replaceAll("");
+        return message.indexOf('$') < 0 ? message : SUFFIX.matcher(message).replaceAll("");
     }
 
     public static String draftOf(UUID random) {

@@ -2,6 +2,7 @@ package io.partita.engine.api.draft;
 
 import io.partita.engine.api.error.StoreException;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a commit does to the catalog, atomically with its writes. Those writes must not concern the tables that it replaces. */
@@ -20,6 +21,13 @@ public record Publication(String draft, List<Replacement> tables) {
                 throw StoreException.validation("A draft replaces a table only by one of its own forks of that table");
             }
         }
+    }
+
+    /** The present and the future names of its tables. */
+    public Stream<String> names() {
+        return tables.stream()
+                .flatMap(table -> Stream.concat(Stream.ofNullable(table.origin), Stream.of(table.name)))
+                .distinct();
     }
 
     /**

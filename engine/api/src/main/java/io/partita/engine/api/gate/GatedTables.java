@@ -1,6 +1,7 @@
 package io.partita.engine.api.gate;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -22,9 +23,9 @@ public final class GatedTables {
 
     private GatedTables() {}
 
-    /** Whether a table has rules that the gate keeps. Only ALTER TABLE writes to the copies that it makes. */
+    /** Whether a table has rules that the gate keeps. Only ALTER TABLE writes to the copies that it makes, and only its transaction to a fork. */
     public static boolean hasRules(TableDefinition table) {
-        if (table.rules().isEmpty() && !isStrict(table)) {
+        if ((table.rules().isEmpty() && !isStrict(table)) || ForkName.isFork(table.name())) {
             return false;
         }
         String prefix = prefix(table);
@@ -48,7 +49,7 @@ public final class GatedTables {
 
     /** A write to a table without rules. If SQL has declared columns for it, the write fails once the table has got rules. */
     public static WriteRequest whileWithoutRules(@Nullable TableDefinition table, WriteRequest write) {
-        return table == null || table.columns().isEmpty()
+        return table == null || table.columns().isEmpty() || ForkName.isFork(table.name())
                 ? write
                 : write.with(write.options().withSchemaVersion(WriteOptions.WITHOUT_RULES));
     }
@@ -64,6 +65,14 @@ public final class GatedTables {
             }
             return null;
         }
+    }
+
+    /** The same for the table in the name of a fork. A node that knows the fork also knows whether there was such a table. */
+    public static @Nullable TableDefinition findOrigin(ItemStore store, String name) {
+        ForkName fork = ForkName.parse(name);
+        return fork != null && store.knownDefinition(name) != null
+                ? store.knownDefinition(fork.table())
+                : find(store, ForkName.tableOf(name));
     }
 
     /** Whether a table has {@code constraints = 'always'}. */

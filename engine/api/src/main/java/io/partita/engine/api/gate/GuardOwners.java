@@ -79,6 +79,23 @@ public final class GuardOwners {
         return COPY.matcher(table).replaceFirst("");
     }
 
+    /** The stored names of the tables to which a table refers. Their writers remove stamps from its guards. */
+    public static Stream<String> parentsOf(TableDefinition child) {
+        List<AttributeValue> constraints =
+                child.rules().get("constraints") instanceof AttributeValue.ListValue list ? list.elements() : List.of();
+        return constraints.stream()
+                .flatMap(each -> each instanceof AttributeValue.MapValue rule
+                                && rule.entries().get("parent") instanceof AttributeValue.StringValue parent
+                        ? Stream.of(GatedTables.prefix(child) + parent.value())
+                        : Stream.empty());
+    }
+
+    /** Whether the schema of a table names a guard table, which is given by its stored name. */
+    public static boolean names(TableDefinition table, String guards) {
+        return table.rules().get(GUARDS) instanceof AttributeValue.StringValue own
+                && guards.equals(GatedTables.prefix(table) + own.value());
+    }
+
     /** The table that has these guards, or else those whose changes are building or dropping them. This may wait for other nodes. */
     public List<TableDefinition> of(String guards) {
         List<TableDefinition> owners = known.get(guards);
@@ -164,7 +181,7 @@ public final class GuardOwners {
         if (guards != null && !owner.equals(NO_OWNER) && (now == null || !agrees.test(now))) {
             List<TableDefinition> naming = naming(guards).toList();
             if (naming.stream()
-                    .anyMatch(other -> !other.name().equals(table)
+                    .anyMatch(other -> !other.name().equals(ForkName.tableOf(table))
                             && !agrees.test(other)
                             && (guards.equals(other.rules().get(GUARDS))
                                     || !other.name().startsWith(GatedTables.prefix(other) + SystemTable.FORMER)))) {

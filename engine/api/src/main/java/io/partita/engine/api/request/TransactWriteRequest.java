@@ -50,6 +50,11 @@ public record TransactWriteRequest(
         return new TransactWriteRequest(others, token, reads, source, publication);
     }
 
+    /** The present and the future names of the tables that its publication concerns. */
+    public List<String> published() {
+        return publication == null ? List.of() : publication.names().toList();
+    }
+
     public TransactWriteRequest publishing(@Nullable Publication forks) {
         return new TransactWriteRequest(writes, token, reads, source, forks);
     }

@@ -14,6 +14,8 @@ import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.HotKey;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.capacity.PartitionUse;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
@@ -160,6 +162,11 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return store.transactWrite(prefix.stored(request));
+    }
+
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        return store.draft(prefix.stored(request));
     }
 
     @Override

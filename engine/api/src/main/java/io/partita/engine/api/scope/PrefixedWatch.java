@@ -27,6 +27,11 @@ record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogW
     }
 
     @Override
+    public List<TableDefinition> forks() {
+        return watch.forks();
+    }
+
+    @Override
     public void awaitPublished() {
         watch.awaitPublished();
     }

@@ -1,5 +1,7 @@
 package io.partita.engine.api.scope;
 
+import io.partita.engine.api.draft.DraftRequest;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Translates between the names that a client uses and the names in the store. */
 public record TablePrefix(String text) {
@@ -104,14 +107,34 @@ public record TablePrefix(String text) {
     TransactWriteRequest stored(TransactWriteRequest request) {
         RangeReads reads = request.reads();
         return new TransactWriteRequest(
-                request.writes().stream().map(this::stored).toList(),
-                request.token(),
-                reads == null
-                        ? null
-                        : new RangeReads(
-                                reads.snapshot(),
-                                reads.queries().stream().map(this::stored).toList(),
-                                reads.scans().stream().map(this::stored).toList()));
+                        request.writes().stream().map(this::stored).toList(),
+                        request.token(),
+                        reads == null
+                                ? null
+                                : new RangeReads(
+                                        reads.snapshot(),
+                                        reads.queries().stream()
+                                                .map(this::stored)
+                                                .toList(),
+                                        reads.scans().stream().map(this::stored).toList()))
+                .publishing(request.publication() == null ? null : stored(request.publication()));
+    }
+
+    private Publication stored(Publication forks) {
+        return new Publication(
+                forks.draft(),
+                forks.tables().stream()
+                        .map(table -> new Publication.Replacement(
+                                storedIfAny(table.origin()),
+                                table.schemaVersion(),
+                                storedIfAny(table.fork()),
+                                stored(table.name())))
+                        .toList());
+    }
+
+    DraftRequest stored(DraftRequest request) {
+        return new DraftRequest(
+                request.step(), request.draft(), storedIfAny(request.source()), storedIfAny(request.fork()));
     }
 
     TableUpdate stored(TableUpdate update) {
@@ -154,5 +177,9 @@ public record TablePrefix(String text) {
         }
         TableUpdate.SetPolicy policy = (TableUpdate.SetPolicy) update;
         return new TableUpdate.SetPolicy(table, policy.stream(), policy.text(), policy.expected());
+    }
+
+    private @Nullable String storedIfAny(@Nullable String name) {
+        return name == null ? null : stored(name);
     }
 }

@@ -29,6 +29,11 @@ public interface CatalogWatch {
         return List.of();
     }
 
+    /** The same for the forks, which {@link #tables} leaves out. */
+    default List<TableDefinition> forks() {
+        return List.of();
+    }
+
     /** Waits until this node has all changes that were {@linkplain #publish published}. It usually has them already. */
     default void awaitPublished() {}
 

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.capacity;
 
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.capacity.Direction;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -13,6 +14,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.routing.CapacityUnits;
@@ -48,9 +50,17 @@ final class Admission {
         }
     }
 
+    /** A fork counts as the table in its name, unless it is new. Its new indexes count as that table too. */
+    private @Nullable Table charged(String name) {
+        Catalog now = catalog.catalog();
+        Table table = now.table(name);
+        Table origin = table != null && ForkName.isFork(name) ? now.table(ForkName.tableOf(name)) : null;
+        return origin != null && origin.key().equals(table.key()) ? origin : table;
+    }
+
     @Nullable
     Claim get(String name, PrimaryKey key, double estimate) {
-        Table table = catalog.catalog().table(name);
+        Table table = charged(name);
         return table == null
                 ? null
                 : new Claim(accounts.of(table, null, Direction.READ), partitionKey(table, key), estimate, List.of());
@@ -59,7 +69,7 @@ final class Admission {
     /** Returns a table whose reads are metered, or null if each has to be admitted. */
     @Nullable
     DirectTable metered(String name, DirectTable rows) {
-        Table table = catalog.catalog().table(name);
+        Table table = charged(name);
         return table == null || accounts.throttles() || !rows.isCurrent()
                 ? null
                 : new MeteredTable(rows, table, accounts);
@@ -68,13 +78,13 @@ final class Admission {
     /** @param collection of the key that is read; it gives null for a scan */
     @Nullable
     Claim page(String name, @Nullable String indexName, Function<KeySchema, @Nullable KeyCondition> collection) {
-        Table table = catalog.catalog().table(name);
+        Table table = charged(name);
         if (table == null) {
             return null;
         }
         Index index = indexName == null ? null : table.index(indexName);
         CapacityAccount account = accounts.of(table, index != null && index.isGlobal() ? index : null, Direction.READ);
-        KeyCondition key = collection.apply(account.keyspace.key());
+        KeyCondition key = indexName != null && ForkName.isFork(name) ? null : collection.apply(account.keyspace.key());
         return new Claim(
                 account,
                 key == null ? null : account.keyspace.partitionOf(key),
@@ -85,7 +95,7 @@ final class Admission {
     /** @param factor 2 in a transaction */
     @Nullable
     Claim write(WriteRequest request, int factor) {
-        Table table = catalog.catalog().table(request.table());
+        Table table = charged(request.table());
         if (table == null) {
             return null;
         }

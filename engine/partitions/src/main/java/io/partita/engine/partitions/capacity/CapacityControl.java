@@ -7,6 +7,7 @@ import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.ScalingActivity;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
@@ -74,6 +75,9 @@ final class CapacityControl {
         births.keySet().removeIf(id -> catalog.table(id) == null);
         StoreException first = null;
         for (Table table : catalog.tables()) {
+            if (ForkName.isFork(table.name())) {
+                continue;
+            }
             try {
                 scale(table);
                 if (context.options().throttles() && context.catalog().hasCommitTimes()) {

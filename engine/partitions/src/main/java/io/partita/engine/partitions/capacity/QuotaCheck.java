@@ -5,6 +5,7 @@ import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.capacity.ServiceQuotas;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
@@ -110,6 +111,7 @@ record QuotaCheck(CapacityContext context) {
             long rise = provisioned(after, direction) - provisioned(before, direction);
             long total = rise
                     + context.catalog().catalog().tables().stream()
+                            .filter(table -> !ForkName.isFork(table.name()))
                             .mapToLong(table -> provisioned(table.definition(), direction))
                             .sum();
             if (rise > 0 && total > ServiceQuotas.ACCOUNT_UNITS) {

@@ -3,6 +3,7 @@ package io.partita.engine.partitions.capacity;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.ServiceQuotas;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.Throttling;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Partition;
@@ -120,7 +121,7 @@ final class Throttle {
         return new Throttling(
                 hasUnits ? Throttling.Cause.KEY_RANGE : isProvisioned ? Throttling.Cause.PROVISIONED : onDemandCause(),
                 dimension.direction() == Direction.WRITE,
-                table.name(),
+                ForkName.tableOf(table.name()),
                 dimension.index().equals(Dimension.TABLE) ? null : dimension.index(),
                 isProvisioned);
     }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
@@ -39,7 +40,19 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
 
     @Override
     public List<TableDefinition> tables() {
-        return source.catalog().tables().stream().map(Table::definition).toList();
+        return definitions(false);
+    }
+
+    @Override
+    public List<TableDefinition> forks() {
+        return definitions(true);
+    }
+
+    private List<TableDefinition> definitions(boolean ofForks) {
+        return source.catalog().tables().stream()
+                .map(Table::definition)
+                .filter(table -> ForkName.isFork(table.name()) == ofForks)
+                .toList();
     }
 
     @Override

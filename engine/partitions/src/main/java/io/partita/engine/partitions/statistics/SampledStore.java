@@ -66,7 +66,14 @@ public final class SampledStore extends ReadThroughStore {
     @Override
     public Consumed commit(TransactWriteRequest request) {
         request.writes().forEach(keeper::count);
-        return super.commit(request);
+        if (request.publication() == null) {
+            return super.commit(request);
+        }
+        // The samples of the replaced tables may have columns and rows that are gone afterwards.
+        List<Integer> replaced = request.published().stream().map(keeper::idOf).toList();
+        Consumed consumed = super.commit(request);
+        replaced.forEach(keeper::forget);
+        return consumed;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.statistics;
 
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.Page;
@@ -99,7 +100,7 @@ final class StatisticsKeeper {
     }
 
     void count(WriteRequest write) {
-        state(idOf(write.table())).writes.increment();
+        state(idOf(ForkName.tableOf(write.table()))).writes.increment();
     }
 
     @Nullable

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.item;
 
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.expression.Condition;
 import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.item.ItemSize;
@@ -23,7 +24,8 @@ import software.amazon.awssdk.services.dynamodb.model.TransactWriteItemsResponse
 /**
  * A transaction that is too large for TransactWriteItems, or has read ranges. A Partita server takes it in parts: {@code
  * Partita_20261101.CommitItems}, with {@code {"ClientRequestToken": "t", "Offset": 0, "Total": 250, "TransactItems":
- * [...]}}. Only the last part changes anything; it may add {@code "Snapshot"} and {@code "Reads"}. For one thread.
+ * [...]}}. Only the last part changes anything; it may add {@code "Snapshot"} and {@code "Reads"}. With a {@code "Publication"}
+ * it is a {@code CommitDraft}, and may lack items. For one thread.
  */
 final class CommitParts {
     /** A part ends with the entry that passes this, and so stays below the 4 MB of TransactWriteItems. */
@@ -35,6 +37,7 @@ final class CommitParts {
     private final String token;
     private final String tables;
     private final @Nullable RangeReads reads;
+    private final @Nullable Publication publication;
     private final RemotePageReads pages;
 
     /** @param tables the resource whose retry budget the requests use */
@@ -47,12 +50,14 @@ final class CommitParts {
                 : request.token().text();
         this.tables = tables;
         this.reads = request.reads();
+        this.publication = request.publication();
         this.pages = pages;
     }
 
     /** Whether TransactWriteItems takes the request. The values of updates and conditions count as items do. */
     static boolean fitsOneRequest(TransactWriteRequest request) {
         return request.reads() == null
+                && request.publication() == null
                 && request.writes().size() <= TransactWriteRequest.MAX_WRITES
                 && request.writes().stream()
                                 .mapToLong(write -> write.writtenBytes()
@@ -86,8 +91,8 @@ final class CommitParts {
             TransactWriteItemsResponse response = nodes.call(
                     isLast ? CallEffect.WRITE : CallEffect.READ,
                     tables,
-                    client -> client.transactWriteItems(
-                            request -> request.overrideConfiguration(OtherTarget.own("CommitItems", bytes))));
+                    client -> client.transactWriteItems(request -> request.overrideConfiguration(
+                            OtherTarget.own(isLast && publication != null ? "CommitDraft" : "CommitItems", bytes))));
             if (isLast) {
                 return response.consumedCapacity().stream()
                         .map(Units::transacted)
@@ -117,7 +122,11 @@ final class CommitParts {
             body.write(next == offset ? '[' : ',');
             body.writeBytes(RequestJson.of(WireTransactions.write(writes.get(next++), knownKeys)));
         }
-        body.write(']');
+        body.writeBytes((next == offset ? "null" : "]").getBytes(StandardCharsets.UTF_8));
+        if (publication != null && next == writes.size()) {
+            body.writeBytes(",\"Publication\":".getBytes(StandardCharsets.UTF_8));
+            body.writeBytes(RemoteDrafts.json(publication));
+        }
         if (reads != null && next == writes.size()) {
             addReads(body, reads);
         }

@@ -63,6 +63,8 @@ public final class RemoteTransactions {
     public TransactWriteResponse write(TransactWriteRequest request) {
         if (request.reads() != null) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_RANGE_CHECKS);
+        } else if (request.publication() != null) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, "Only a commit at a Partita server publishes forks");
         }
         TransactWriteItemsResponse response = schemas.send(
                 request.writes(),
@@ -80,7 +82,11 @@ public final class RemoteTransactions {
             return write(request).consumed();
         }
         probe.get().transactionLimit().check(request.writes().size(), 0);
-        return write(request, tables -> new CommitParts(nodes, knownKeys, pages, request, tables)::send);
+        try {
+            return write(request, tables -> new CommitParts(nodes, knownKeys, pages, request, tables)::send);
+        } finally {
+            request.published().forEach(knownKeys::forget);
+        }
     }
 
     /** Settles a commit at a Partita server. To ask again does no harm, so the request moves on to other nodes as a read does. */

@@ -1,5 +1,6 @@
 package io.partita.engine.remote.table;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.IndexDefinition;
@@ -18,6 +19,8 @@ import java.util.function.Function;
  * others make and drop tables too: a refusal leads to another look. Safe to share between threads.
  */
 public final class KnownKeys {
+    private static final int MANY_TABLES = 4_096;
+
     private final ConcurrentMap<String, Shape> known = new ConcurrentHashMap<>();
     private final Function<String, TableDefinition> describe;
 
@@ -115,12 +118,23 @@ public final class KnownKeys {
         // Before the look, so that a table that is gone is not known any more.
         known.remove(table);
         Shape shape = Shape.of(describe.apply(table));
+        if (known.size() >= MANY_TABLES && ForkName.isFork(table)) {
+            // A session ends its drafts without a request.
+            known.keySet()
+                    .removeIf(other -> ForkName.isFork(other)
+                            && !other.contains(ForkName.parse(table).draft()));
+        }
         known.put(table, shape);
         return shape;
     }
 
     /** Forgets a table that is changed or dropped here. */
-    void forget(String table) {
+    public void forget(String table) {
         known.remove(table);
+    }
+
+    /** Forgets the forks of a draft. */
+    public void forgetForks(String draft) {
+        known.keySet().removeIf(table -> table.contains('$' + draft));
     }
 }

@@ -6,6 +6,7 @@ import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -219,7 +220,7 @@ public final class RemoteTableControl {
 
     /** The record in the catalog of a Partita server, or null if the endpoint keeps none there. */
     private @Nullable TableDeclarations inCatalog(String table) {
-        if (!NAME.matcher(table).matches() || !capabilities.isPartita()) {
+        if (!NAME.matcher(ForkName.tableOf(table)).matches() || !capabilities.isPartita()) {
             return null;
         }
         try {
@@ -532,7 +533,7 @@ public final class RemoteTableControl {
     }
 
     static software.amazon.awssdk.services.dynamodb.model.TableDescription describe(Nodes nodes, String table) {
-        if (NAME.matcher(table).matches()) {
+        if (NAME.matcher(ForkName.tableOf(table)).matches()) {
             try {
                 return nodes.call(CallEffect.READ, client -> client.describeTable(request -> request.tableName(table)))
                         .table();

@@ -102,7 +102,14 @@ public final class ResourceAuthentication implements Authentication {
         // A cache node without users leaves all rights to its endpoint.
         boolean derivesRights = isEngine || caller.permission() instanceof PolicyPermission;
         return new Caller(
-                caller.name(), derivesRights ? new GuardPermission(own, store, owners, systemItems, resources) : own);
+                caller.name(),
+                derivesRights
+                        ? new ForkPermission(
+                                new GuardPermission(own, store, owners, systemItems, resources),
+                                caller.permission(),
+                                store,
+                                resources)
+                        : own);
     }
 
     /** The policy of a table is also that of its indexes. Backups and exports have none. */

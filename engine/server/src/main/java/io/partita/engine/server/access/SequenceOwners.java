@@ -1,5 +1,6 @@
 package io.partita.engine.server.access;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.restore.SavedSequences;
@@ -47,13 +48,15 @@ final class SequenceOwners {
 
     private Map<Name, List<Use>> collect() {
         Map<Name, List<Use>> uses = new HashMap<>();
-        for (TableDefinition table : catalog.tables()) {
+        for (TableDefinition table : Stream.concat(catalog.tables().stream(), catalog.forks().stream())
+                .toList()) {
             List<String> owned = SavedSequences.names(table.schema());
             Stream.concat(owned.stream(), drawnBy(table))
                     .distinct()
                     .forEach(sequence -> uses.computeIfAbsent(
                                     new Name(GatedTables.prefix(table), sequence), absent -> new ArrayList<>())
-                            .add(new Use(GuardOwners.original(table.name()), owned.contains(sequence))));
+                            .add(new Use(
+                                    GuardOwners.original(ForkName.tableOf(table.name())), owned.contains(sequence))));
         }
         return uses;
     }

@@ -3,6 +3,9 @@ package io.partita.engine.server.gate;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.ReadThroughStore;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.ForeignTimes;
@@ -82,7 +85,8 @@ public final class GatedStore extends ReadThroughStore {
 
     /** A new record would take the table from an ALTER TABLE that is under way. */
     private boolean needsMark(WriteRequest write) {
-        TableDefinition table = isPlanned(write) ? null : store.knownDefinition(write.table());
+        TableDefinition table =
+                isPlanned(write) || ForkName.isFork(write.table()) ? null : store.knownDefinition(write.table());
         if (table == null || ForeignTimes.after(write, table) == ForeignTimes.of(table)) {
             return false;
         } else if (table.schema().admitsWrites()) {
@@ -182,7 +186,22 @@ public final class GatedStore extends ReadThroughStore {
 
     @Override
     public Consumed commit(TransactWriteRequest request) {
+        if (request.publication() != null) {
+            Consumed consumed = store.commit(request);
+            catalogWatch().publish();
+            return consumed;
+        }
         return needsGate(request) ? gate.transactWrite(request).consumed() : store.commit(request);
+    }
+
+    /** The client may send its next request to another node, which must not use the former definition of a fork. */
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        DraftAnswer answer = store.draft(request);
+        if (answer.isDone() && request.step() == DraftRequest.Step.MERGE) {
+            catalogWatch().publish();
+        }
+        return answer;
     }
 
     /** The guards and locks of a planned transaction have no versions of their own. */

@@ -1,6 +1,7 @@
 package io.partita.engine.server.item;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GatedTables;
@@ -110,8 +111,12 @@ final class AuthorizedTables {
 
     private @Nullable TableDefinition definition(Call call, String table) {
         TableDefinition known = store.knownDefinition(table);
-        // The rights on guards and work tables may have to be read.
-        if (known != null && (call.mayWait() || (!GuardOwners.isGuardTable(table) && WorkTable.named(table) == null))) {
+        // The rights on forks, guards and work tables may have to be read.
+        if (known != null
+                && (call.mayWait()
+                        || (!ForkName.isFork(table)
+                                && !GuardOwners.isGuardTable(table)
+                                && WorkTable.named(table) == null))) {
             return known;
         } else if (!call.mayWait()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The table has to be looked for");

@@ -1,6 +1,7 @@
 package io.partita.engine.server.item;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.ItemSize;
@@ -15,6 +16,7 @@ import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.server.call.Answer;
 import io.partita.engine.server.call.Call;
 import io.partita.engine.server.call.Operation;
+import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.wire.Attributes;
 import io.partita.engine.server.wire.ListShape;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Takes one part of a transaction that is larger than TransactWriteItems allows, or that has read ranges. Each part is checked as a request of
  * that operation, entry by entry. The part that completes the transaction commits it, and gets its outcome.
+ *
+ * <p>CommitDraft is the same with a publication. It has a name of its own, so that an older server cannot overlook that.
  */
 final class CommitItems implements Operation {
     /** How many entries the earlier parts have. */
@@ -49,6 +53,8 @@ final class CommitItems implements Operation {
 
     private static final Member<String> SNAPSHOT = Member.of("Snapshot", Shapes.TEXT);
 
+    private static final Member<Parameters> PUBLICATION = Member.of("Publication", StepDraft.PUBLICATION);
+
     private static final Structure REQUEST = Structure.of(
             "CommitItemsInput",
             TransactWriteMembers.ITEMS,
@@ -56,7 +62,8 @@ final class CommitItems implements Operation {
             OFFSET,
             TOTAL,
             READS,
-            SNAPSHOT);
+            SNAPSHOT,
+            PUBLICATION);
 
     /** Estimates of the heap that an entry takes beside its values, and that a character of an expression takes. */
     private static final int ENTRY_HEAP = 400;
@@ -69,8 +76,12 @@ final class CommitItems implements Operation {
     private final ScanOperation scan;
     private final ScanOperation range;
     private final Uploads uploads;
+    private final Resources resources;
+    private final boolean publishes;
 
-    CommitItems(ItemStore store, AuthorizedTables tables, Uploads uploads) {
+    CommitItems(ItemStore store, AuthorizedTables tables, Uploads uploads, Resources resources, boolean publishes) {
+        this.resources = resources;
+        this.publishes = publishes;
         this.store = store;
         this.parts = new TransactWriteItems(store, tables);
         this.query = new QueryOperation(store, tables, true);
@@ -81,7 +92,7 @@ final class CommitItems implements Operation {
 
     @Override
     public String name() {
-        return "CommitItems";
+        return publishes ? "CommitDraft" : "CommitItems";
     }
 
     @Override
@@ -95,14 +106,29 @@ final class CommitItems implements Operation {
         }
         TransactionLimit limit = store.capabilities().transactionLimit();
         limit.check(total, 0);
-        Uploads.Part part = part(parts.check(call, request.within(TransactWriteMembers.REQUEST)));
+        Uploads.Part part = publishes && !request.has(TransactWriteMembers.ITEMS)
+                ? new Uploads.Part(List.of(), 0, 0)
+                : part(parts.check(call, request.within(TransactWriteMembers.REQUEST)));
         long end = offset + part.writes().size();
         if (end > total) {
             throw ServiceException.validation("The part ends at entry " + end + ", but Total is " + total);
         }
         RangeReads reads = reads(call, request, end == total);
+        Publication publication = publication(call, request, end == total);
         uploads.add(token, (int) offset, part, limit);
-        return answer(end == total ? commit(token, (int) total, reads) : Consumed.NOTHING);
+        return answer(end == total ? commit(token, (int) total, reads, publication) : Consumed.NOTHING);
+    }
+
+    private @Nullable Publication publication(Call call, Parameters request, boolean isLast) {
+        if (request.has(PUBLICATION) != publishes || (publishes && !isLast)) {
+            throw ServiceException.validation(
+                    "A Publication comes in the last part, whose operation is then CommitDraft");
+        } else if (!publishes) {
+            return null;
+        }
+        Publication publication = StepDraft.publication(request.require(PUBLICATION));
+        new DraftRights(store, resources, call.permission()).check(publication);
+        return publication;
     }
 
     /** Each page is checked as a request of its own, because the outcome of the commit shows whether it has changed. */
@@ -151,10 +177,11 @@ final class CommitItems implements Operation {
     }
 
     /** The upload stays after a failure at which the client sends the last part again. */
-    private Consumed commit(String token, int total, @Nullable RangeReads reads) {
+    private Consumed commit(String token, int total, @Nullable RangeReads reads, @Nullable Publication publication) {
         boolean isRepeated = false;
         try {
-            return store.commit(new TransactWriteRequest(uploads.writes(token, total), new RequestToken(token), reads));
+            return store.commit(new TransactWriteRequest(uploads.writes(token, total), new RequestToken(token), reads)
+                    .publishing(publication));
         } catch (StoreException failure) {
             isRepeated = failure.code() == ErrorCode.THROTTLED || failure.code() == ErrorCode.UNAVAILABLE;
             throw failure;

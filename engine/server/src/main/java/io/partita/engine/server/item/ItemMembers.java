@@ -25,9 +25,9 @@ final class ItemMembers {
     static final Member<String> TABLE_NAME = Member.of("TableName", TableNames.SHAPE)
             .notNull()
             .first(Constraint.minLength(1))
-            .with(Constraint.NAME_CHARACTERS)
+            .with(Constraint.TABLE_CHARACTERS)
             .with(Constraint.NAME_LENGTH)
-            .with(Constraint.maxLength(255));
+            .with(Constraint.TABLE_LENGTH);
     static final Member<String> INDEX_NAME = Member.of("IndexName", Shapes.TEXT)
             .with(Constraint.NAME_CHARACTERS)
             .with(Constraint.NAME_LENGTH)
@@ -118,7 +118,7 @@ final class ItemMembers {
         return Member.of("RequestItems", shape.byTable())
                 .required("The requestItems parameter is required for " + operation)
                 .with(Constraint.keys(
-                        List.of(Constraint.maxLength(255), Constraint.NAME_LENGTH, Constraint.NAME_CHARACTERS)));
+                        List.of(Constraint.TABLE_LENGTH, Constraint.NAME_LENGTH, Constraint.TABLE_CHARACTERS)));
     }
 
     private static Member<Map<String, Parameters>> map(String name, Structure entry, String type) {

@@ -42,7 +42,9 @@ public final class ItemOperations {
                 new CountItems(store, tables),
                 new SettleCommit(store),
                 new LockItems(store, resources, new WaitingThreads()),
-                new CommitItems(store, tables, uploads),
+                new StepDraft(store, resources),
+                new CommitItems(store, tables, uploads, resources, false),
+                new CommitItems(store, tables, uploads, resources, true),
                 new QueryOperation(store, tables, true),
                 new ScanOperation(store, tables, ScanOperation.Form.OWN),
                 new ScanOperation(store, tables, ScanOperation.Form.RANGE));

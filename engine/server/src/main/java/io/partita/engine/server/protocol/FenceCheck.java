@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Checks the {@link Fence} of a request. A missing table gets the same refusal as a changed one, so this needs no permission. */
 public record FenceCheck(ItemStore store) {
-    private static final Pattern FENCE = Pattern.compile("([0-9]{1,19}) ([a-zA-Z0-9_.-]{1,255})");
+    private static final Pattern FENCE = Pattern.compile("([0-9]{1,19}) ([a-zA-Z0-9_.$-]{1,298})");
 
     /** May wait for other nodes. */
     void require(String header) {

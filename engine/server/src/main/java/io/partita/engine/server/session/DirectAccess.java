@@ -1,5 +1,7 @@
 package io.partita.engine.server.session;
 
+import io.partita.engine.api.draft.DraftRequest;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
@@ -16,6 +18,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.item.DraftRights;
 import io.partita.engine.server.item.LeadingKey;
 import io.partita.engine.server.item.LockRights;
 import io.partita.engine.server.policy.Access;
@@ -25,6 +28,7 @@ import io.partita.engine.server.session.StandingRights.Grounds;
 import io.partita.engine.server.session.StandingRights.Right;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -97,9 +101,14 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
         return true;
     }
 
+    boolean allows(DraftRequest request) {
+        return passes(rights -> rights.check(request));
+    }
+
     boolean allows(TransactWriteRequest commit) {
         RangeReads reads = commit.reads();
         return allowsEach(commit.writes(), true)
+                && (commit.publication() == null || passes(rights -> rights.check(commit.publication())))
                 && (reads == null
                         || (reads.queries().stream().allMatch(this::allows)
                                 && reads.scans().stream().allMatch(this::allows)));
@@ -116,7 +125,7 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
 
     /** The right to write a guard by itself depends on its whole key. */
     boolean allows(WriteRequest write, boolean inTransaction) {
-        return (inTransaction || !GuardOwners.isGuardTable(write.table()))
+        return (inTransaction || ForkName.isFork(write.table()) || !GuardOwners.isGuardTable(write.table()))
                 && allows(action(write), write.table(), null, () -> partition(write), inTransaction);
     }
 
@@ -131,6 +140,21 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
         try {
             tables.states().checkUsable(table);
             return standing.stands(right, permission.ofUser()) || decide(right, partitions);
+        } catch (ServiceException refused) {
+            return false;
+        }
+    }
+
+    /** Whether a table is a fork, on which the user may do something that names no item. */
+    boolean allowsOnFork(Action action, String table) {
+        return ForkName.isFork(table)
+                && permission.allows(Access.of(action, tables.resources().table(table)));
+    }
+
+    private boolean passes(Consumer<DraftRights> check) {
+        try {
+            check.accept(new DraftRights(tables.store(), tables.resources(), permission));
+            return true;
         } catch (ServiceException refused) {
             return false;
         }

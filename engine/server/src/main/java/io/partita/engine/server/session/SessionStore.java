@@ -6,6 +6,8 @@ import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.LockAnswer;
@@ -26,7 +28,9 @@ import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.server.error.ServiceException;
+import io.partita.engine.server.policy.Action;
 import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.protocol.Observer;
@@ -163,9 +167,11 @@ final class SessionStore extends ForwardingStore {
         TransactWriteRequest request = token == null || token.isUnique()
                 ? asked
                 : new TransactWriteRequest(
-                        asked.writes(),
-                        RequestToken.unique(UUID.nameUUIDFromBytes(token.text().getBytes(StandardCharsets.UTF_8))),
-                        asked.reads());
+                                asked.writes(),
+                                RequestToken.unique(
+                                        UUID.nameUUIDFromBytes(token.text().getBytes(StandardCharsets.UTF_8))),
+                                asked.reads())
+                        .publishing(asked.publication());
         for (int attempt = 1; ; attempt++) {
             try {
                 return change(
@@ -199,6 +205,27 @@ final class SessionStore extends ForwardingStore {
     @Override
     public <T> @Nullable T readOptimistically(Function<Snapshot, @Nullable T> reading) {
         return store.readOptimistically(reading);
+    }
+
+    /** The draft of a session ends with it, even if its key is revoked. */
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        return request.step() == DraftRequest.Step.END
+                ? store.draft(request)
+                : call(
+                        "StepDraft",
+                        access -> access.allows(request),
+                        () -> store.draft(request),
+                        () -> super.draft(request));
+    }
+
+    @Override
+    public TableDescription describeTable(String table) {
+        return call(
+                "DescribeTable",
+                access -> access.allowsOnFork(Action.DESCRIBE_TABLE, table),
+                () -> store.describeTable(table),
+                () -> super.describeTable(table));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.partita.engine.server.session;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.system.WorkTable;
 import io.partita.engine.api.table.TableDefinition;
@@ -54,13 +55,20 @@ final class StandingRights {
     @Nullable
     Grounds grounds(String table, @Nullable Permissions user) {
         TableDefinition definition = store.knownDefinition(table);
-        if (definition == null || WorkTable.named(table) != null) {
+        if (definition != null && ForkName.isFork(table)) {
+            return groundsOfFork(definition, user);
+        } else if (definition == null || WorkTable.named(table) != null) {
             return null;
         } else if (!GuardOwners.isGuardTable(table)) {
             return new Grounds(user, List.of(definition));
         }
         TableDefinition owner = settledOwner(table);
         return owner == null ? null : new Grounds(user, List.of(definition, owner));
+    }
+
+    private @Nullable Grounds groundsOfFork(TableDefinition fork, @Nullable Permissions user) {
+        String origin = ForkName.tableOf(fork.name());
+        return store.knownDefinition(origin) == null ? new Grounds(user, List.of(fork)) : grounds(origin, user);
     }
 
     /** Null while ALTER TABLE has copies of that table, because the rights then follow from other tables too. */

@@ -142,7 +142,9 @@ final class AlterSchema implements Operation {
                 || name.value().isEmpty()) {
             throw ServiceException.validation("The new name of the table must be a string that is not empty");
         }
-        TableValidation.checkTableName(name.value());
+        if (!name.value().equals(table)) {
+            TableValidation.checkTableName(name.value());
+        }
         return name.value();
     }
 

@@ -146,7 +146,7 @@ final class TableMembers {
         return Member.of(member, TableNames.SHAPE)
                 .required()
                 .with(Constraint.NAME_LENGTH)
-                .with(Constraint.maxLength(255))
-                .with(Constraint.NAME_CHARACTERS);
+                .with(Constraint.TABLE_LENGTH)
+                .with(Constraint.TABLE_CHARACTERS);
     }
 }

@@ -1,6 +1,7 @@
 package io.partita.engine.server.table;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
@@ -108,7 +109,7 @@ public final class TableStates implements AutoCloseable {
             states.remove(name);
             throw refused;
         }
-        after(delays.creating(), () -> states.remove(name));
+        after(name, delays.creating(), () -> states.remove(name));
         return withState(created, Status.CREATING);
     }
 
@@ -120,7 +121,7 @@ public final class TableStates implements AutoCloseable {
                     "Resource cannot be deleted as it is currently protected against deletion."
                             + " Disable deletion protection first.");
         }
-        after(delays.deleting(), () -> {
+        after(name, delays.deleting(), () -> {
             try {
                 store.deleteTable(name);
             } finally {
@@ -140,7 +141,7 @@ public final class TableStates implements AutoCloseable {
             states.remove(name);
             throw refused;
         }
-        after(delays.updating(), () -> states.remove(name));
+        after(name, delays.updating(), () -> states.remove(name));
         return withState(changed, Status.UPDATING);
     }
 
@@ -201,8 +202,8 @@ public final class TableStates implements AutoCloseable {
         };
     }
 
-    private void after(Duration delay, Runnable end) {
-        if (delay.isZero()) {
+    private void after(String table, Duration delay, Runnable end) {
+        if (delay.isZero() || ForkName.isFork(table)) {
             end.run();
         } else {
             Future<?> unused = background.schedule(end, delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -1,5 +1,6 @@
 package io.partita.engine.server.wire;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.item.ItemSize;
 import java.util.Collection;
 import java.util.List;
@@ -22,6 +23,11 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
     public static final Constraint<String> NAME_CHARACTERS =
             new Constraint<>(Constraint::isName, pattern("[a-zA-Z0-9_.-]+").text());
 
+    /** The characters and the greatest length of the name of a table. Partita's driver may also name a fork of it. */
+    public static final Constraint<String> TABLE_CHARACTERS = ofTable(NAME_CHARACTERS);
+
+    public static final Constraint<String> TABLE_LENGTH = ofTable(maxLength(255));
+
     /** The name of an attribute in the definition of a table is measured in bytes. */
     public static final Constraint<String> ATTRIBUTE_BYTES = new Constraint<>(
             name -> ItemSize.utf8Length(name) <= 255, maxLength(255).text());
@@ -29,6 +35,10 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
     /** One that is the same for every client. */
     public Constraint(Predicate<? super T> holds, String text) {
         this(holds, holds, text);
+    }
+
+    private static Constraint<String> ofTable(Constraint<String> plain) {
+        return new Constraint<>(plain.holds, name -> plain.holds.test(ForkName.tableOf(name)), plain.text);
     }
 
     /** One of these words, in the order in which the service names them. */

@@ -1,25 +1,26 @@
 package io.partita.planner.execute.write.constraint;
 
-import io.partita.planner.execute.query.spill.RowSorter;
 import io.partita.engine.api.item.AttributeValue;
-import org.jspecify.annotations.Nullable;
-import io.partita.planner.execute.query.read.ReadContext;
-import java.util.HashMap;
-import java.util.function.BiConsumer;
-import io.partita.planner.model.expression.Arguments;
-import java.util.Set;
-import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.engine.api.item.Item;
-import io.partita.planner.execute.write.transaction.ItemId;
-import java.util.HashSet;
-import io.partita.planner.execute.query.operator.tuples.RowOrder;
-import java.util.Map;
-import io.partita.planner.model.expression.Truth;
-import java.util.List;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.planner.execute.query.memory.MemoryBound;
+import io.partita.planner.execute.query.operator.tuples.RowOrder;
+import io.partita.planner.execute.query.read.ReadContext;
+import io.partita.planner.execute.query.spill.RowSorter;
+import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.Arguments;
+import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.expression.Tuple;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
 /** Finds the duplicates among rows that no store has, and the orphans of foreign keys to the same rows. For one thread; must be closed. */
 public final class KeyAudit implements AutoCloseable {
     private final List<UniqueKey> uniques;
@@ -34,10 +35,15 @@ public final class KeyAudit implements AutoCloseable {
         this.uniques = uniques;
         this.references = references;
         this.arguments = context.arguments();
-        this.sorter = new RowSorter(RowOrder.ascending(4), Long.MAX_VALUE,
+        this.sorter = new RowSorter(
+                RowOrder.ascending(4),
+                Long.MAX_VALUE,
                 MemoryBound.spilling(context.execution(), "checking keys", "commit before the definition"));
         for (UniqueKey key : uniques) {
-            attributes.addAll(key.constraint() == null ? key.table().primaryKey() : key.parts().attributes());
+            attributes.addAll(
+                    key.constraint() == null
+                            ? key.table().primaryKey()
+                            : key.parts().attributes());
             key.table().definition().key().attributes().forEach(part -> attributes.add(part.name()));
         }
         references.forEach(reference -> attributes.addAll(reference.key().columns()));
@@ -72,7 +78,8 @@ public final class KeyAudit implements AutoCloseable {
 
     private void add(int rule, PrimaryKey value, boolean seeks, Item row) {
         sorter.add(
-                new AttributeValue[] {AttributeValue.of(rule), value.partition(), value.sort(), AttributeValue.of(seeks)},
+                new AttributeValue[] {AttributeValue.of(rule), value.partition(), value.sort(), AttributeValue.of(seeks)
+                },
                 new Tuple(new AttributeValue[] {AttributeValue.of(row.attributes())}));
     }
 
