@@ -5,7 +5,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.consensus.encoding.CommandEncoding;
 import io.partita.engine.partitions.command.Command;
-import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.replication.GroupLimits;
 import io.partita.engine.partitions.replication.StateMachine;
@@ -22,6 +21,7 @@ final class AppliedBatch {
     private int entries;
     private long bytes;
     private long lastNumber;
+    private boolean lastStandsAlone;
 
     AppliedBatch(StateMachine replica, GroupLimits limits) {
         this.replica = replica;
@@ -86,11 +86,11 @@ final class AppliedBatch {
             if (number <= replica.appliedIndex()) {
                 return numbers;
             }
-            if (decoded instanceof MeasureRows) {
-                // Rows are measured as the commands before have left them.
+            if (decoded.standsAlone() || lastStandsAlone) {
                 commit();
                 entries = 1;
             }
+            lastStandsAlone = decoded.standsAlone();
             staged.add(command);
             lastNumber = number + numbers - 1;
             command.result = replica.stage(number, decoded);
@@ -113,6 +113,7 @@ final class AppliedBatch {
             staged.clear();
         }
         entries = 0;
+        lastStandsAlone = false;
         bytes = 0;
     }
 

@@ -36,6 +36,8 @@ final class PartitionMove implements Worker {
                 metadata.change(new AdvanceMove(work.partition(), relocation.version(), MoveStep.ABANDON));
             }
             return TaskProgress.Finished.FINISHED;
+        } else if (relocation == null && metadata.catalog().forks().isPinned(place.table())) {
+            return new TaskProgress.Waiting("a transaction is changing the table");
         } else if (relocation == null) {
             metadata.change(new MovePartition(work.partition(), work.from(), work.to()));
             return new TaskProgress.Advanced("what the partition holds is sent to replica set " + work.to());

@@ -57,7 +57,7 @@ public final class PartitionSplitting {
                 return false;
             }
             last = next.getKey();
-            if (splitIfTooMuch(next.getValue())) {
+            if (!catalog.forks().isPinned(next.getValue().table()) && splitIfTooMuch(next.getValue())) {
                 return true;
             }
         }

@@ -37,6 +37,7 @@ import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.DraftRecovery;
 import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
@@ -202,7 +203,8 @@ public final class NodeProcess implements AutoCloseable {
                         hosted::ledReplicas,
                         new ExpirySweep(sets, () -> routers.apply(published), millis),
                         new StreamTrimming(sets, view::catalog, millis),
-                        new ConversionSweep(sets)));
+                        new ConversionSweep(sets),
+                        new DraftRecovery(view, changes, sets, clock, nanoTime)));
         scheduler.repeat(
                 "sharing used capacity",
                 CapacitySharing.pause(options.capacity()),

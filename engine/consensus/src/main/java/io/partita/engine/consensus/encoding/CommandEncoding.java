@@ -62,6 +62,8 @@ public final class CommandEncoding {
             return ENVELOPE.seal(UpkeepCommandEncoding.write(upkeep));
         } else if (command instanceof MeasureRows measure) {
             return ENVELOPE.seal(MeasureEncoding.write(measure));
+        } else if (command instanceof CatalogCommand.ForkCommand step) {
+            return ENVELOPE.seal(ForkCommandEncoding.write(step));
         } else if (command instanceof CatalogCommand change) {
             return ENVELOPE.seal(CatalogCommandEncoding.write(change));
         } else if (command instanceof MetadataCommand change) {
@@ -98,6 +100,8 @@ public final class CommandEncoding {
             return UpkeepCommandEncoding.read(kind, reader);
         } else if (MeasureEncoding.hasKind(kind)) {
             return MeasureEncoding.read(reader);
+        } else if (kind == ForkCommandEncoding.KIND) {
+            return ForkCommandEncoding.read(reader);
         } else if (CatalogCommandEncoding.hasKind(kind)) {
             return CatalogCommandEncoding.read(kind, reader);
         } else if (MetadataCommandEncoding.hasKind(kind)) {

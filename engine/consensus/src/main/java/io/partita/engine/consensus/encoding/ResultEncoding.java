@@ -61,6 +61,7 @@ public final class ResultEncoding {
     private static final int BARRED = 113;
     private static final int VOTE = 114;
     private static final int REMAINS = 115;
+    private static final int FOLDED = 116;
 
     private static final int ROOM = 32;
 
@@ -134,6 +135,11 @@ public final class ResultEncoding {
             vote.state().write(writer);
             writer.writeVariable(vote.time());
             writer.writeByte(vote.isFinished() ? 1 : 0);
+        } else if (result instanceof Result.Folded folded) {
+            writer = Envelope.begin(FOLDED, ROOM);
+            writer.writeVariable(folded.entries());
+            writer.writeByte(folded.isDone() ? 1 : 0);
+            writer.writeVariable(folded.time());
         } else if (result instanceof Result.Remains remains) {
             writer = Envelope.begin(REMAINS, ROOM);
             writer.writeByte(remains.hasTokens() ? 1 : 0);
@@ -223,6 +229,8 @@ public final class ResultEncoding {
                     case BARRED -> new Result.Barred(reader.readSignedLong());
                     case VOTE -> new Result.Vote(ShareState.read(reader), reader.readVariableLong(), reader.readFlag());
                     case REMAINS -> new Result.Remains(reader.readFlag(), reader.readFlag());
+                    case FOLDED ->
+                        new Result.Folded(reader.readVariableInt(), reader.readFlag(), reader.readVariableLong());
                     case DONE -> Done.DONE;
                     case OUTDATED -> Outdated.OUTDATED;
                     default -> throw reader.corrupt("no result is of the kind " + kind);

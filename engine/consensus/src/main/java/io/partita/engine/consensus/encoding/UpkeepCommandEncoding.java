@@ -18,12 +18,16 @@ final class UpkeepCommandEncoding {
     private static final int TRIM_JOURNAL = 127;
     private static final int FORGET_TOMBSTONES = 98;
     private static final int CONVERT_ITEMS = 97;
+    private static final int FOLD_LAYERS = 94;
     private static final int ROOM = 64;
 
     private UpkeepCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind == CONVERT_ITEMS || kind == FORGET_TOMBSTONES || (kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL);
+        return kind == FOLD_LAYERS
+                || kind == CONVERT_ITEMS
+                || kind == FORGET_TOMBSTONES
+                || (kind >= EXPIRE_ITEMS && kind <= TRIM_JOURNAL);
     }
 
     static ByteWriter write(UpkeepCommand command) {
@@ -45,6 +49,11 @@ final class UpkeepCommandEncoding {
             writer.writeVariable(convert.generation());
             writer.writeList(convert.storageKeys());
             writer.writeBytes(convert.next());
+        } else if (command instanceof UpkeepCommand.FoldLayers fold) {
+            writer = Envelope.begin(FOLD_LAYERS, ROOM);
+            writer.writeSigned(fold.table());
+            writer.writeSigned(fold.version());
+            writer.writeByte(fold.isRepeated() ? 1 : 0);
         } else if (command instanceof TrimShard trim) {
             writer = Envelope.begin(TRIM_SHARD, ROOM);
             trim.shard().write(writer);
@@ -67,6 +76,8 @@ final class UpkeepCommandEncoding {
             case CONVERT_ITEMS ->
                 new UpkeepCommand.ConvertItems(
                         reader.readVariableInt(), reader.readVariableInt(), reader.readList(), reader.readBytes());
+            case FOLD_LAYERS ->
+                new UpkeepCommand.FoldLayers(reader.readSignedInt(), reader.readSignedLong(), reader.readFlag());
             case TRIM_SHARD -> new TrimShard(ShardKeys.read(reader), reader.readSignedLong());
             case TRIM_JOURNAL -> new UpkeepCommand.TrimJournal(Journal.read(reader), reader.readSignedLong());
             default -> new RemoveShard(ShardKeys.read(reader));

@@ -4,13 +4,19 @@ import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.ReadThroughStore;
 import io.partita.engine.api.backup.Archive;
 import io.partita.engine.api.backup.Backups;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.TableUpdate;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.table.TableDescription;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +140,36 @@ public final class BackedUpStore extends ReadThroughStore {
             service().beforeDrop(table);
         }
         super.deleteTable(name);
+    }
+
+    /** The last backup of a table can fail, so it comes before the verdict. */
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        if (request.publication() != null) {
+            Catalog catalog = engine.catalog().refreshed();
+            request.publication().tables().stream()
+                    .filter(each -> each.fork() == null)
+                    .map(each -> catalog.table(each.name()))
+                    .filter(table -> table != null
+                            && table.journal() != null
+                            && !table.forkState().isClosed())
+                    .forEach(table -> service().beforeDrop(table));
+        }
+        return super.commit(request);
+    }
+
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        List<Table> published = request.step() == DraftRequest.Step.END
+                ? engine.catalog().refreshed().forks().of(request.draft())
+                : List.of();
+        DraftAnswer answer = super.draft(request);
+        if (answer.isDone()) {
+            published.stream()
+                    .filter(table -> table.journal() != null)
+                    .forEach(table -> service().afterChange(table));
+        }
+        return answer;
     }
 
     /** Changes go to the log by name, where the hidden tables are found too. */

@@ -44,7 +44,7 @@ final class BackupScope {
 
     /** A journal matters only while a table bears its mark, and no backup is taken then. */
     List<Table> all() {
-        return context.catalog().visible().tables().stream()
+        return context.engine.catalog().decided(name -> true).visible().tables().stream()
                 .filter(each -> !SystemTable.isPassing(each.name()) && !isJournal(each))
                 .toList();
     }

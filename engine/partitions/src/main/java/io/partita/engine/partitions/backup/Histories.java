@@ -6,6 +6,7 @@ import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Segment;
 import io.partita.engine.partitions.archive.SegmentChain;
 import io.partita.engine.partitions.archive.SegmentWriter;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
@@ -15,6 +16,7 @@ import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.journals.JournalPage;
 import io.partita.engine.partitions.routing.Cut;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,8 @@ final class Histories {
     private static final long TRIM_MICROS = TimeUnit.MINUTES.toMicros(1);
 
     private static final long TRIM_BYTES = 1 << 20;
+    private static final Duration LOOK = Duration.ofMillis(20);
+    private static final int MOST_LOOKS = 3_000;
 
     private final BackupContext context;
     private final BackupRecords records;
@@ -57,7 +61,24 @@ final class Histories {
     long close(List<Table> tables) {
         Cut cut = context.cut(tables);
         context.store.release(cut.snapshot());
+        for (int looks = 1; isFolding(tables, cut.time()); looks++) {
+            if (looks == MOST_LOOKS) {
+                throw new StoreException(
+                        ErrorCode.UNAVAILABLE, "The history is still taking in the rows of a large commit; try again");
+            }
+            context.pause(LOOK);
+        }
         return cut.time();
+    }
+
+    /** The rows of a draft enter the journal after its commit, with the time of that commit. */
+    private boolean isFolding(List<Table> tables, long time) {
+        Catalog catalog = context.catalog();
+        return tables.stream()
+                .map(table -> catalog.table(table.id()))
+                .anyMatch(table -> table != null
+                        && table.forkState().isFolding()
+                        && table.forkState().commitTime() <= time);
     }
 
     /** @throws StoreException RECOVERY_OFF */
@@ -121,6 +142,22 @@ final class Histories {
      * @param history as it was before the backlogs were listed
      */
     History archive(ArchiveFiles archive, Table table, History history, long time, List<Held> backlogs) {
+        Table current = context.engine.catalog().catalog().table(table.id());
+        long published = current == null ? 0 : current.forkState().commitTime();
+        if (current == null
+                || published > time
+                || (published <= history.archived()
+                        && published == table.forkState().commitTime())) {
+            return append(archive, table, history, time, backlogs);
+        }
+        // A restore takes its schema from the last segment that has ended. So one ends with the commit of each draft.
+        History next = append(archive, current, history, published, backlogs);
+        return next.archived() > published && next.archived() != history.archived()
+                ? next
+                : append(archive, current, next, time, backlogs);
+    }
+
+    private History append(ArchiveFiles archive, Table table, History history, long time, List<Held> backlogs) {
         SegmentChain chain = history.chain();
         if (chain == null || history.needsBase() || time <= history.archived()) {
             return history;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,24 +38,36 @@ public final class Catalog {
     private final NavigableMap<Integer, PartitionPlace> places = new TreeMap<>();
     private final KeyspacePlaces byKey;
     private final boolean hasConversions;
+    private final Forks forks;
 
     /** Computed at its first use. */
     private volatile @Nullable Catalog visible;
 
     Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables, TableStreams streams) {
+        this(counters, tombstones, tables, streams, true);
+    }
+
+    private Catalog(
+            Counters counters,
+            Tombstones tombstones,
+            Collection<Table> tables,
+            TableStreams streams,
+            boolean listsForks) {
         this.streams = streams;
         this.counters = counters;
         this.tombstones = tombstones;
-        this.tables = tables.stream()
+        List<Table> all = tables.stream()
                 .sorted(Comparator.comparing(Table::name).thenComparingInt(Table::id))
                 .toList();
-        for (Table table : this.tables) {
+        this.tables =
+                listsForks ? all : all.stream().filter(table -> !table.isFork()).toList();
+        this.forks = new Forks(all);
+        for (Table table : all) {
             byName.put(table.name(), table);
             byId.put(table.id(), table);
         }
-        this.hasConversions =
-                this.tables.stream().anyMatch(table -> table.conversions().generation() > 0);
-        this.byKey = new KeyspacePlaces(this.tables);
+        this.hasConversions = all.stream().anyMatch(table -> table.conversions().generation() > 0);
+        this.byKey = new KeyspacePlaces(all);
         byKey.forEach(place -> places.put(place.partition().id(), place));
     }
 
@@ -117,6 +130,15 @@ public final class Catalog {
         return place == null || stored == null ? stored : place.table().current(stored);
     }
 
+    public Forks forks() {
+        return forks;
+    }
+
+    /** The partitions of the table or index with an id, or null if there is none. */
+    public @Nullable PartitionMap partitionsOf(int keyspace) {
+        return byKey.partitionsOf(keyspace);
+    }
+
     public TableStreams streams() {
         return streams;
     }
@@ -175,7 +197,8 @@ public final class Catalog {
                 next.version(),
                 asRecord ? Table.SchemaRecord.of(definition) : null,
                 TimeToLive.NONE,
-                RecoveryPeriod.NONE);
+                RecoveryPeriod.NONE,
+                ForkState.NONE);
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
@@ -223,6 +246,12 @@ public final class Catalog {
 
     /** With a table in the place of one, which is like it but has other ids, so that nothing lies there yet. */
     public Catalog withEmptied(Table table) {
+        return withRenumbered(
+                table, List.of(table), emptied -> emptied.with(table.forkState().withoutLayers(), emptied.version()));
+    }
+
+    /** Without some tables, and with a changed copy of a table that has new ids. */
+    Catalog withRenumbered(Table table, List<Table> removed, UnaryOperator<Table> change) {
         int id = counters.nextId();
         PartitionMap partitions = table.partitions().withIdsFrom(id + 1);
         int nextId = id + 1 + partitions.partitions().size();
@@ -235,7 +264,8 @@ public final class Catalog {
         }
         Counters next = new Counters(nextId, counters.version() + 1);
         Table.Revision revision = table.revision(next.version());
-        return withoutTable(table).with(next, new Table(id, table.definition(), revision, partitions, indexes));
+        return with(
+                next, removed, List.of(change.apply(new Table(id, table.definition(), revision, partitions, indexes))));
     }
 
     /** With another definition of a table, whose key and indexes stay. */
@@ -260,13 +290,16 @@ public final class Catalog {
         return with(next, table.with(table.recovery().changedTo(days, nowMillis), next.version()));
     }
 
-    /** The catalog without its hidden tables. */
+    /** The catalog without its hidden tables. It finds forks, but does not list them. */
     public Catalog visible() {
         Catalog known = visible;
         if (known == null) {
-            List<Table> shown =
-                    tables.stream().filter(table -> !table.isHidden()).toList();
-            known = shown.size() == tables.size() ? this : new Catalog(counters, tombstones, shown, streams);
+            List<Table> shown = tables.stream()
+                    .filter(table -> table.isFork() || !table.isHidden())
+                    .toList();
+            known = tables.stream().noneMatch(Table::isHidden)
+                    ? this
+                    : new Catalog(counters, tombstones, shown, streams, false);
             visible = known;
         }
         return known;
@@ -366,8 +399,18 @@ public final class Catalog {
     }
 
     private Catalog with(Counters next, Table table) {
+        return with(next, List.of(), List.of(table));
+    }
+
+    /** The next version, without some tables and with others. */
+    Catalog with(List<Table> removed, List<Table> added) {
+        return with(new Counters(counters.nextId(), counters.version() + 1), removed, added);
+    }
+
+    private Catalog with(Counters next, List<Table> removed, List<Table> added) {
         Map<Integer, Table> all = new HashMap<>(byId);
-        all.put(table.id(), table);
+        removed.forEach(table -> all.remove(table.id()));
+        added.forEach(table -> all.put(table.id(), table));
         return new Catalog(next, tombstones, all.values(), streams);
     }
 }

@@ -5,6 +5,7 @@ import io.partita.engine.partitions.keyspace.Space;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +44,12 @@ final class KeyspacePlaces {
 
     KeyspacePlaces(Collection<Table> tables) {
         TreeMap<Integer, Part> byId = new TreeMap<>();
-        tables.forEach(table -> add(table, byId));
+        // A table shares the indexes that it has taken over with their fork, until that is dropped.
+        tables.stream()
+                .sorted(Comparator.comparing((Table table) ->
+                                !table.isFork() || table.forkState().isFolding())
+                        .thenComparingLong(Table::version))
+                .forEach(table -> add(table, byId));
         this.ids = byId.keySet().stream().mapToInt(Integer::intValue).toArray();
         this.parts = List.copyOf(byId.values());
     }
@@ -78,6 +84,12 @@ final class KeyspacePlaces {
     PartitionPlace of(byte[] storageKey) {
         Part part = partOf(storageKey);
         return part == null ? null : part.places().get(part.partitions().position(storageKey));
+    }
+
+    @Nullable
+    PartitionMap partitionsOf(int keyspace) {
+        int position = Arrays.binarySearch(ids, keyspace);
+        return position < 0 ? null : parts.get(position).partitions();
     }
 
     boolean isKeyspaceServedBy(byte[] storageKey, int replicaSetId) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A table as it is, with its indexes and partitions. Immutable. */
@@ -37,6 +39,8 @@ public final class Table {
     private final @Nullable SchemaRecord record;
     private final TimeToLive timeToLive;
     private final RecoveryPeriod recovery;
+    private final ForkState forkState;
+    private final @Nullable ForkName forkName;
     private final @Nullable Journal journal;
     private final Keyspace items;
     private final PartitionMap partitions;
@@ -59,6 +63,8 @@ public final class Table {
         this.record = revision.record();
         this.timeToLive = revision.timeToLive();
         this.recovery = revision.recovery();
+        this.forkState = revision.forkState();
+        this.forkName = ForkName.parse(definition.name());
         this.journal = recovery.days() == 0 ? null : new Journal(id, recovery.sinceMillis());
         this.items = Keyspace.ofTable(id, definition.key());
         this.partitions = partitions;
@@ -82,7 +88,12 @@ public final class Table {
             long version,
             @Nullable SchemaRecord record,
             TimeToLive timeToLive,
-            RecoveryPeriod recovery) {}
+            RecoveryPeriod recovery,
+            ForkState forkState) {
+        Revision with(ForkState next) {
+            return new Revision(created, version, record, timeToLive, recovery, next);
+        }
+    }
 
     /**
      * A stored schema. A damaged one stays as it is until the table is altered, so that all replicas keep equal rows.
@@ -153,9 +164,33 @@ public final class Table {
         return journal;
     }
 
-    /** Whether only the engine sees it. */
+    public ForkState forkState() {
+        return forkState;
+    }
+
+    public boolean isFork() {
+        return forkName != null;
+    }
+
+    /** The draft of a fork, or the one that has closed a table or is folding into it; else empty. */
+    public String draft() {
+        return forkName == null ? forkState.draft() : forkName.draft();
+    }
+
+    /** Whether a stream or a history gets its changes. Those of a fork follow its commit. */
+    public boolean isRecorded() {
+        return !isFork() && (journal != null || definition.settings().stream().isOn());
+    }
+
+    /** The keyspaces of its items and of all its indexes. */
+    public List<Keyspace> keyspaces() {
+        return Stream.concat(Stream.of(items), indexes.stream().map(Index::keyspace))
+                .toList();
+    }
+
+    /** Whether no list shows it. A fork is still found by its name. */
     public boolean isHidden() {
-        return name().startsWith(HIDDEN);
+        return isFork() || name().startsWith(HIDDEN);
     }
 
     /** The version of the schema. Unlike {@link #version}, it survives splits, moves, new indexes and truncation. */
@@ -196,7 +231,7 @@ public final class Table {
 
     /** The same at another version. */
     Revision revision(long newVersion) {
-        return new Revision(created, newVersion, record, timeToLive, recovery);
+        return new Revision(created, newVersion, record, timeToLive, recovery, forkState);
     }
 
     /** Where the items lie. */
@@ -262,7 +297,12 @@ public final class Table {
         boolean isRewritten =
                 asRecord || (record != null && !newDefinition.schema().equals(definition.schema()));
         Revision next = new Revision(
-                created, newVersion, isRewritten ? SchemaRecord.of(newDefinition) : record, timeToLive, recovery);
+                created,
+                newVersion,
+                isRewritten ? SchemaRecord.of(newDefinition) : record,
+                timeToLive,
+                recovery,
+                forkState);
         return new Table(
                 id(),
                 newDefinition,
@@ -304,7 +344,7 @@ public final class Table {
         return new Table(
                 id(),
                 definition,
-                new Revision(created, newVersion, record, newTimeToLive, recovery),
+                new Revision(created, newVersion, record, newTimeToLive, recovery, forkState),
                 partitions,
                 indexes);
     }
@@ -313,9 +353,13 @@ public final class Table {
         return new Table(
                 id(),
                 definition,
-                new Revision(created, newVersion, record, timeToLive, newRecovery),
+                new Revision(created, newVersion, record, timeToLive, newRecovery, forkState),
                 partitions,
                 indexes);
+    }
+
+    Table with(ForkState next, long newVersion) {
+        return new Table(id(), definition, revision(newVersion).with(next), partitions, indexes);
     }
 
     Table with(Index added, long newVersion) {

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 public final class TableEncoding {
     private static final String TIME_TO_LIVE = "timeToLive";
     private static final String RECOVERY = "recovery";
+    private static final String FORK_STATE = "forkState";
 
     private TableEncoding() {}
 
@@ -49,6 +50,9 @@ public final class TableEncoding {
                             AttributeValue.of(table.recovery().days()),
                             "since",
                             AttributeValue.of(table.recovery().sinceMillis()))));
+        }
+        if (!table.forkState().equals(ForkState.NONE)) {
+            document.put(FORK_STATE, table.forkState().encode());
         }
         return Item.of(document);
     }
@@ -82,7 +86,8 @@ public final class TableEncoding {
                 document.number("version"),
                 schema == null ? null : new Table.SchemaRecord(schema, fault),
                 document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE,
-                document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE);
+                document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE,
+                document.has(FORK_STATE) ? ForkState.decode(document.document(FORK_STATE)) : ForkState.NONE);
 
         PartitionMap partitions = decodePartitions(document, key);
         return new Table(

@@ -52,7 +52,7 @@ public record TableStreams(List<TableStream> all) {
         }
         for (Table table : catalog.tables()) {
             StreamView view = table.definition().settings().stream().view();
-            if (view != null && !served.contains(table.id())) {
+            if (view != null && !table.isFork() && !served.contains(table.id())) {
                 next.add(TableStream.of(table, view));
             }
         }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.Placement;
@@ -9,6 +10,11 @@ import java.time.Instant;
 
 /** A change of the catalog. */
 public sealed interface CatalogCommand extends Command {
+
+    @Override
+    default boolean standsAlone() {
+        return true;
+    }
 
     /**
      * Makes a table; its indexes, which are empty as it is, can be used at once.
@@ -133,6 +139,32 @@ public sealed interface CatalogCommand extends Command {
             this(table, partition, KeyPosition.of(hash), version);
         }
     }
+
+    /** A step of a draft, which may come twice. It needs feature level 6. A single engine ends all drafts when it opens, so it syncs no step. */
+    sealed interface ForkCommand extends CatalogCommand {
+        @Override
+        default boolean isRepeated() {
+            return true;
+        }
+    }
+
+    /** Makes a fork. Refused with GUARDED while the source has another fork, or is being folded into. */
+    record ForkTable(String source, String fork) implements ForkCommand {}
+
+    /** Gives a fork all that its own fork has. Their layers are folded afterwards. */
+    record MergeFork(String source, String fork) implements ForkCommand {}
+
+    /** Drops a fork that has been merged and folded. */
+    record EndMerge(String source, String fork) implements ForkCommand {}
+
+    /** Checks all that could refuse a publication, and closes its tables and names until the verdict. */
+    record CloseTables(Publication publication) implements ForkCommand {}
+
+    /** Puts the closed forks of a committed draft in the place of its closed tables. */
+    record PublishForks(String draft, long commitTime) implements ForkCommand {}
+
+    /** Drops the forks of a draft that has been folded or given up, and releases its tables. */
+    record EndDraft(String draft) implements ForkCommand {}
 
     /** Whether it creates an ordered key, or splits one of its buckets. Releases before 0.4.0 must not apply it. */
     default boolean needsOrderedKeys() {

@@ -29,4 +29,9 @@ public sealed interface Command
     default boolean isRepeated() {
         return false;
     }
+
+    /** Whether it needs a commit of its own, because it reads or changes how the committed rows lie in the store. */
+    default boolean standsAlone() {
+        return false;
+    }
 }

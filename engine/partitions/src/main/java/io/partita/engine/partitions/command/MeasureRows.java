@@ -11,4 +11,9 @@ package io.partita.engine.partitions.command;
  * @param bytes about how many bytes of rows; nothing is applied while they are read
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record MeasureRows(byte[] from, int bytes) implements Command {}
+public record MeasureRows(byte[] from, int bytes) implements Command {
+    @Override
+    public boolean standsAlone() {
+        return true;
+    }
+}

@@ -131,4 +131,7 @@ public sealed interface Result {
     enum Outdated implements Result {
         OUTDATED
     }
+
+    /** Of {@link UpkeepCommand.FoldLayers}, with the time of the replica set. */
+    record Folded(int entries, boolean isDone, long time) implements Result {}
 }

@@ -22,4 +22,9 @@ public record Stamped(long time, Command command) implements Command {
     public boolean isRepeated() {
         return command.isRepeated();
     }
+
+    @Override
+    public boolean standsAlone() {
+        return command.standsAlone();
+    }
 }

@@ -85,4 +85,17 @@ public sealed interface UpkeepCommand extends Command {
             return 256 + storageKeys.stream().mapToInt(key -> 64 + key.length).sum();
         }
     }
+
+    /**
+     * Moves the next run of entries from the layers of a table into the table, and answers {@link Result.Folded}. Refused with MOVED if the
+     * replica set lacks that version of the table. It needs feature level 6.
+     *
+     * @param isRepeated false if a stream may show the rows, so that a crash must not undo the step
+     */
+    record FoldLayers(int table, long version, boolean isRepeated) implements UpkeepCommand {
+        @Override
+        public boolean standsAlone() {
+            return true;
+        }
+    }
 }

@@ -3,6 +3,9 @@ package io.partita.engine.partitions.embedded;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
+import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.backup.EngineParts;
@@ -31,6 +34,7 @@ import io.partita.engine.partitions.replication.SingleReplicaGroup;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.routing.CatalogChanges;
 import io.partita.engine.partitions.routing.CatalogSource;
+import io.partita.engine.partitions.routing.DraftRecovery;
 import io.partita.engine.partitions.routing.PublishedTables;
 import io.partita.engine.partitions.routing.RoutedStore;
 import io.partita.engine.partitions.routing.TableControl;
@@ -89,6 +93,10 @@ public final class EmbeddedStore implements CatalogChanges {
     private final AtomicLong transactionNumbers;
     private final CapacityService capacity;
     private final BackgroundLoop metering;
+    private final BackgroundLoop drafts;
+
+    /** Until then, even a store that is read-only changes the catalog of its working copy. */
+    private volatile boolean isOpen;
 
     private EmbeddedStore(
             OrderedStore ordered,
@@ -142,6 +150,18 @@ public final class EmbeddedStore implements CatalogChanges {
                 new CapacityContext(
                         options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance, List::of),
                 () -> metering.wakeAfter(TENDING));
+        DraftRecovery abandoned = new DraftRecovery(new OwnCatalog(replica), this, id -> unhindered, clock, nanoTime);
+        this.drafts = new BackgroundLoop(background, () -> readOnly ? null : abandoned.step(), failure -> TENDING);
+        try {
+            abandoned.afterRestart();
+        } catch (StoreException failure) {
+            // The loop tries again when there is room.
+            if (failure.code() != ErrorCode.STORAGE_FULL) {
+                throw failure;
+            }
+        }
+        isOpen = true;
+        watchDrafts();
         maintenance.resume();
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
         if (capacity.isNeeded()) {
@@ -308,6 +328,12 @@ public final class EmbeddedStore implements CatalogChanges {
             return replica.catalog();
         }
 
+        /** Nothing moves here, but tables are replaced, and closed for a verdict. */
+        @Override
+        public boolean follow(int attempts) {
+            return attempts < 2 || awaitCommit(attempts);
+        }
+
         @Override
         public boolean awaitCommit(int attempts) {
             Duration pause = CatalogSource.commitPause(attempts);
@@ -327,8 +353,33 @@ public final class EmbeddedStore implements CatalogChanges {
                 && alter.definition().settings().conversions().generation() > 0) {
             ordered.raiseFormat(OrderedStore.Format.CONVERSIONS);
         }
-        callers.apply(change);
+        if (change instanceof CatalogCommand.ForkCommand
+                || (change instanceof CatalogCommand.CreateTable create
+                        && ForkName.isFork(create.definition().name()))) {
+            ordered.raiseFormat(OrderedStore.Format.RUNS);
+        }
+        apply(change);
+        watchDrafts();
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
+    }
+
+    private void apply(CatalogCommand change) {
+        for (int attempts = 1; ; attempts++) {
+            try {
+                (isOpen ? callers : group).apply(change);
+                return;
+            } catch (StoreException refusal) {
+                if (refusal.code() != ErrorCode.MOVED || !new OwnCatalog(replica).follow(attempts)) {
+                    throw refusal;
+                }
+            }
+        }
+    }
+
+    private void watchDrafts() {
+        if (isOpen && !replica.catalog().forks().drafts().isEmpty()) {
+            drafts.wakeAfter(DraftRecovery.PAUSE);
+        }
     }
 
     /** Does what it waits for. */
@@ -350,6 +401,7 @@ public final class EmbeddedStore implements CatalogChanges {
         maintenance.close();
         tending.close();
         metering.close();
+        drafts.close();
         upkeep.forEach(BackgroundLoop::close);
         background.shutdownNow();
         boolean interrupted = false;

@@ -275,6 +275,13 @@ public final class Keyspace {
         return (int) INTS.get(storageKey, ID_AT);
     }
 
+    /** The same key in another keyspace of its kind. */
+    public static byte[] withId(byte[] storageKey, int id) {
+        byte[] other = storageKey.clone();
+        INTS.set(other, ID_AT, id);
+        return other;
+    }
+
     static void setHash(byte[] storageKey, long hash) {
         LONGS.set(storageKey, HASH_AT, hash);
     }

@@ -30,6 +30,7 @@ public final class SystemKeys {
     private static final int TOKEN_EPOCH = 22;
     private static final int STREAM = 23;
     private static final int CONVERTED = 24;
+    private static final int FOLDED = 30;
 
     private SystemKeys() {}
 
@@ -151,6 +152,11 @@ public final class SystemKeys {
     /** How far the items of a partition have been stored in a generation. */
     public static byte[] converted(int partition) {
         return row(CONVERTED, partition);
+    }
+
+    /** The storage key at which the folding of a table's layers goes on. */
+    public static byte[] folded(int table) {
+        return row(FOLDED, table);
     }
 
     /** Says that the sizes of a partition are estimates since a split, until it is counted again. */

@@ -38,6 +38,8 @@ import io.partita.engine.partitions.partition.items.OriginWriter;
 import io.partita.engine.partitions.partition.items.PreparedItems;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.items.Shares;
+import io.partita.engine.partitions.partition.layers.LayerFolding;
+import io.partita.engine.partitions.partition.layers.LayeredStore;
 import io.partita.engine.partitions.partition.membership.ClusterWriter;
 import io.partita.engine.partitions.partition.moves.MoveWriter;
 import io.partita.engine.partitions.partition.moves.PartitionInheritance;
@@ -81,7 +83,7 @@ import org.jspecify.annotations.Nullable;
 public final class Replica implements StateMachine {
     private static final byte[] APPLIED_INDEX = SystemKeys.appliedIndex();
 
-    private final OrderedStore store;
+    private final LayeredStore store;
     private final int replicaSetId;
     private final PartitionReader reader;
     private final StagedWrites writes;
@@ -103,6 +105,12 @@ public final class Replica implements StateMachine {
     private final MoveWriter moveWriter;
     private final ClusterWriter clusterWriter;
     private final Measurements measurements;
+    private final LayerFolding folding;
+    private final ItemVersions versions = new ItemVersions();
+
+    /** Whether the batch is a step of the folding, which changes nothing that a reader sees. */
+    private boolean isFolding;
+
     private volatile Runnable onChanges = () -> {};
     private volatile long appliedIndex;
 
@@ -115,11 +123,13 @@ public final class Replica implements StateMachine {
     /** The applied index that is in the store: behind the other one when the last commands changed nothing. */
     private long storedIndex;
 
-    private Replica(OrderedStore store, int replicaSetId, Catalog committed, long maxCollectionBytes, boolean isAlone) {
-        this.store = store;
+    private Replica(
+            OrderedStore stored, int replicaSetId, Catalog committed, long maxCollectionBytes, boolean isAlone) {
+        this.catalog = new StagedCatalog(replicaSetId, committed);
+        this.store = new LayeredStore(stored, catalog);
         this.replicaSetId = replicaSetId;
         this.writes = new StagedWrites(store);
-        this.catalog = new StagedCatalog(replicaSetId, committed);
+
         this.cluster = new StagedCluster(ClusterStateEncoding.read(store));
         this.statistics = Statistics.read(store);
         this.changes = ChangeLog.read(store, partitionsOf(committed, replicaSetId));
@@ -134,8 +144,8 @@ public final class Replica implements StateMachine {
         this.time = new StagedTime(applied.hasRemaining() ? applied.getLong() : 0);
         this.views = new ViewSource(store, time, guards::committed, catalog::committed);
         this.recent = new RecentChanges(storedIndex);
-        ItemVersions versions = new ItemVersions();
         this.shardWriter = new ShardWriter(writes, time);
+        this.folding = new LayerFolding(stored, catalog, writes, statistics, shardWriter, time);
         ImmediateEntries entries = new ImmediateEntries(writes, statistics, changes, isAlone);
         this.itemWriter = new ItemWriter(
                 catalog,
@@ -148,19 +158,20 @@ public final class Replica implements StateMachine {
                 prepared,
                 shares,
                 versions,
-                shardWriter);
+                shardWriter,
+                folding);
         this.transactionWriter = new TransactionWriter(catalog, writes, itemWriter, prepared, shares, versions, time);
         this.catalogWriter = new CatalogWriter(
                 cluster,
                 catalog,
                 writes,
                 guards,
-                new DataRemoval(writes, statistics, changes),
+                new DataRemoval(catalog, writes, statistics, changes),
                 new PartitionInheritance(replicaSetId, writes, statistics, changes));
         this.globalIndexWriter = new GlobalIndexWriter(catalog, writes, statistics, changes, time, entries);
         this.moveWriter = new MoveWriter(catalog, writes, itemWriter, globalIndexWriter, time);
         this.clusterWriter = new ClusterWriter(replicaSetId, cluster, catalog, writes);
-        this.measurements = new Measurements(store, APPLIED_INDEX);
+        this.measurements = new Measurements(stored, APPLIED_INDEX);
     }
 
     /**
@@ -226,7 +237,7 @@ public final class Replica implements StateMachine {
      */
     public OptionalLong count(Keyspace keyspace, KeyRange range) {
         Catalog tables = catalog();
-        if (!settled) {
+        if (!settled || !tables.forks().isCounted(range.from())) {
             return OptionalLong.empty();
         }
         long count = 0;
@@ -383,7 +394,12 @@ public final class Replica implements StateMachine {
         } else if (command instanceof IndexCommand indexCommand) {
             return globalIndexWriter.stage(index, indexCommand);
         } else if (command instanceof CatalogCommand change) {
-            return catalogWriter.stage(index, change);
+            Result result = catalogWriter.stage(index, change);
+            if (catalog.isStaged() && !catalog.committed().forks().drafts().isEmpty()) {
+                folding.follow();
+                versions.writtenAll();
+            }
+            return result;
         } else if (command instanceof MoveCommand move) {
             return moveWriter.stage(move);
         } else if (command instanceof MetadataCommand change) {
@@ -405,6 +421,9 @@ public final class Replica implements StateMachine {
             }
         } else if (command instanceof UpkeepCommand.ConvertItems convert) {
             return new ConversionWriter(catalog, writes, itemWriter, time).stage(index, convert);
+        } else if (command instanceof UpkeepCommand.FoldLayers fold) {
+            isFolding = true;
+            return folding.stage(index, fold);
         } else if (command instanceof UpkeepCommand.ForgetTombstones forget) {
             new OriginWriter(writes).forget(forget, time.staged());
         } else if (command instanceof UpkeepCommand.TrimShard trim) {
@@ -439,16 +458,20 @@ public final class Replica implements StateMachine {
             views.committing(index);
             commits.incrementAndGet();
             try {
+                OrderedStore target = isFolding ? store.stored() : store;
                 if (lazily) {
-                    store.commitLazily(writes.batch());
+                    target.commitLazily(writes.batch());
                 } else {
-                    store.commit(writes.batch());
+                    target.commit(writes.batch());
                 }
             } catch (RuntimeException | Error e) {
                 discard();
                 throw e;
             }
             storedIndex = index;
+            if (isFolding) {
+                writes.clear();
+            }
             views.record(index, writes, shares.stagedPieces());
             // A new catalog may change what is hosted here. Set 0 has items only in a store of one process, which
             // checks no reads.
@@ -505,6 +528,7 @@ public final class Replica implements StateMachine {
     }
 
     private void endCommit() {
+        isFolding = false;
         views.ended();
         commits.addAndGet(commits.get() & 1);
     }

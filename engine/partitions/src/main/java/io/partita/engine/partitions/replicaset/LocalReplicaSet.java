@@ -518,17 +518,21 @@ public final class LocalReplicaSet implements ReplicaSet {
             return Map.of();
         }
         Map<Integer, Size> sizes = new HashMap<>();
-        sizes.put(id, size(now, table.partitions(), id));
+        sizes.put(id, size(now, table, id));
         for (Index index : table.indexes()) {
-            sizes.put(index.id(), size(now, index.partitions(), index.id()));
+            sizes.put(index.id(), size(now, table, index.id()));
         }
         return sizes;
     }
 
-    private static Size size(Replica replica, PartitionMap partitions, int keyspace) {
+    /** A fork counts only how it differs from its source. */
+    private static Size size(Replica replica, Table table, int keyspace) {
         Size sum = Size.ZERO;
-        for (Partition partition : partitions.partitions()) {
-            sum = sum.plus(replica.size(partition.id(), keyspace));
+        for (int layer : table.forkState().from(keyspace)) {
+            PartitionMap map = replica.catalog().partitionsOf(layer);
+            for (Partition partition : map == null ? List.<Partition>of() : map.partitions()) {
+                sum = sum.plus(replica.size(partition.id(), layer));
+            }
         }
         return sum;
     }

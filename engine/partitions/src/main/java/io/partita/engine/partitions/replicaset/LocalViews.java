@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.TransactionCommand.CloseTime;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
@@ -249,13 +250,21 @@ final class LocalViews {
         held.view.seal();
         Catalog now = replica.get().catalog();
         if (!now.equals(held.catalog)) {
+            ServedRanges.checkOpen(now, held.view.ranges());
             for (KeyRange range : held.view.ranges().list()) {
-                if (!lineages(served(now, range)).equals(lineages(served(held.catalog, range)))) {
+                if (!lineages(served(now, range)).equals(lineages(served(held.catalog, range)))
+                        || lastPublication(now, range) != lastPublication(held.catalog, range)) {
                     throw CatalogRefusals.moved();
                 }
             }
         }
         return 0;
+    }
+
+    /** A view collects the later writes of its time, but no publication of forks. */
+    private static long lastPublication(Catalog catalog, KeyRange range) {
+        PartitionPlace place = catalog.place(range.from());
+        return place == null ? 0 : place.table().forkState().commitTime();
     }
 
     private static Set<Integer> lineages(List<Partition> partitions) {

@@ -171,7 +171,10 @@ public final class SingleReplicaGroup implements ReplicationGroup {
             long bytes = 0;
             while (!queue.isEmpty() && group.size() < limits.commands()) {
                 bytes += queue.element().command().weight();
-                if (bytes > limits.bytes() && !group.isEmpty()) {
+                if (!group.isEmpty()
+                        && (bytes > limits.bytes()
+                                || group.get(0).command().standsAlone()
+                                || queue.element().command().standsAlone())) {
                     break;
                 }
                 group.add(queue.remove());

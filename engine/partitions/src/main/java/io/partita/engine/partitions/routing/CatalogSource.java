@@ -4,6 +4,7 @@ import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Where a router has its catalog from. What it knows may be behind what holds. Safe for any number of threads. */
@@ -21,6 +22,22 @@ public interface CatalogSource {
      */
     default Catalog refreshed() {
         return catalog();
+    }
+
+    /** The same after a wait of some seconds for the verdicts on some tables. A client that has seen a row of a commit then also sees its tables. */
+    default Catalog decided(Predicate<String> tables) {
+        Catalog catalog = refreshed();
+        for (int attempts = 1;
+                catalog.forks().closedNames().stream().anyMatch(tables) && awaitCommit(attempts);
+                attempts++) {
+            catalog = refreshed();
+        }
+        return catalog;
+    }
+
+    /** The source that also has the engine's own tables. */
+    default CatalogSource all() {
+        return this;
     }
 
     /** Does what {@link CatalogWatch#awaitPublished} says. */

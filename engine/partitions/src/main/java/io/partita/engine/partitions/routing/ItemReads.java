@@ -47,7 +47,7 @@ final class ItemReads {
     }
 
     private GetResponse getOnce(GetRequest request, IntFunction<SetReads> reads) {
-        Table table = tables.table(request.table());
+        Table table = snapshots.table(request.table(), request.snapshot());
         byte[] storageKey = storageKey(table, request);
         return response(
                 request,
@@ -107,7 +107,7 @@ final class ItemReads {
 
     /** Returns the table of a batch that is well formed. */
     Table checked(BatchGetRequest request) {
-        Table table = tables.table(request.table());
+        Table table = snapshots.table(request.table(), request.snapshot());
         checkKeys(table, request.keys());
         request.projection().checkDistinct();
         return table;

@@ -91,7 +91,7 @@ final class PageReads {
     /** @param isCaughtUp whether the caller has waited for the global index already */
     private Page queryOnce(QueryRequest request, IntFunction<SetReads> sets, boolean isCaughtUp) {
         return underItsNames(
-                tables.table(request.table()),
+                snapshots.table(request.table(), request.options().snapshot()),
                 request.index(),
                 request.options(),
                 target -> queryOnce(target, request, sets, isCaughtUp));
@@ -132,7 +132,7 @@ final class PageReads {
         Function<@Nullable Snapshot, Page> reading = snapshot -> snapshots.read(
                 snapshot,
                 sets -> scanOnce(
-                        () -> tables.table(request.table()),
+                        () -> snapshots.table(request.table(), snapshot),
                         request.withOptions(request.options().in(snapshot)),
                         sets));
         Snapshot snapshot = request.options().snapshot();
@@ -258,7 +258,7 @@ final class PageReads {
 
     private OptionalLong countOnce(
             String table, @Nullable String index, ReadOptions options, IntFunction<SetReads> sets) {
-        ReadTarget target = ReadTarget.of(tables.table(table), index);
+        ReadTarget target = ReadTarget.of(snapshots.table(table, options.snapshot()), index);
 
         target.check(options);
         if (target.hasNullsFrom(0)) {

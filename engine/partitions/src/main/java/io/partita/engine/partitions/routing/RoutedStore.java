@@ -5,6 +5,8 @@ import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -65,6 +67,8 @@ public final class RoutedStore implements ItemStore {
     private final Coordinator coordinator;
     private final TableControl tables;
     private final RoutedWatch watch;
+    private final Drafts drafts;
+    private final PublishingCommit publishing;
     private final ReplicaSets sets;
 
     /**
@@ -96,6 +100,13 @@ public final class RoutedStore implements ItemStore {
         this.streams = new StreamReads(named, sets);
         this.tables = tables;
         this.watch = tables.watch();
+        this.drafts = new Drafts(catalog.all(), watch.changes(), sets, tables::now, coordinator.isAlone());
+        this.publishing = new PublishingCommit(
+                drafts,
+                new TransactionWrites(
+                        drafts.tables, sets, coordinator, new RangeValidation(named, snapshots, pageReads)),
+                watch,
+                coordinator.isAlone());
         this.sets = sets;
     }
 
@@ -232,6 +243,11 @@ public final class RoutedStore implements ItemStore {
         return locks().answer(request);
     }
 
+    @Override
+    public DraftAnswer draft(DraftRequest request) {
+        return drafts.answer(request);
+    }
+
     private ItemBridge locks() {
         return new ItemBridge(
                 new LockRouter(
@@ -253,6 +269,9 @@ public final class RoutedStore implements ItemStore {
 
     public TransactWriteResponse transactWrite(TransactWriteRequest request, TransactionLimit limit) {
         coordinator.checkAllowed();
+        if (request.publication() != null) {
+            return publishing.run(request, request.publication());
+        }
         TransactWriteResponse response = transactionWrites.write(request, limit);
         // A rename of a view or type is a transaction on that table alone.
         if (!request.writes().isEmpty()) {

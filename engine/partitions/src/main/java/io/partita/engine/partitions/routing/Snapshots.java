@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -42,6 +43,7 @@ final class Snapshots {
 
     private final Tables tables;
     private final SnapshotScopes scopes;
+    private final SnapshotTables opened;
     private final ReplicaSets sets;
     private final LongSupplier ids;
     private final InstantSource clock;
@@ -52,6 +54,7 @@ final class Snapshots {
     Snapshots(Tables tables, ReplicaSets sets, LongSupplier ids, InstantSource clock, Coordinator coordinator) {
         this.coordinator = coordinator;
         this.tables = tables;
+        this.opened = new SnapshotTables(tables);
         this.scopes = new SnapshotScopes(tables);
         this.sets = sets;
         this.ids = ids;
@@ -141,10 +144,13 @@ final class Snapshots {
         for (int attempt = 1; ; attempt++) {
             SnapshotOpening opening =
                     new SnapshotOpening(sets, ids, scope.get(), new SnapshotOpening.Times(earliest, maxAge, lease));
+            Catalog catalog = tables.known();
             try {
-                return isEmbedded || !tables.checksReads()
+                Cut cut = isEmbedded || !tables.checksReads()
                         ? opening.open(clock.millis())
                         : opening.openBesideWrites(coordinator::tokenHomes, clock.millis());
+                opened.add(cut.snapshot(), catalog);
+                return cut;
             } catch (StoreException failure) {
                 boolean goesOn = opening.mayPass(failure)
                         || opening.away(failure).stream().anyMatch(leavesOut);
@@ -164,7 +170,13 @@ final class Snapshots {
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Renew::new);
     }
 
+    /** The table that a name means in a snapshot, or now if that is null. */
+    Table table(String name, @Nullable Snapshot snapshot) {
+        return opened.table(name, snapshot);
+    }
+
     void release(Snapshot snapshot) {
+        opened.remove(snapshot);
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
     }
 
@@ -215,6 +227,16 @@ final class Snapshots {
      * @param snapshot an open one; otherwise the reading gets the replica sets themselves
      */
     <T> T read(@Nullable Snapshot snapshot, Function<IntFunction<SetReads>, T> reading) {
+        T read = readFollowing(snapshot, reading);
+        if (!isEmbedded && !tables.known().forks().closedNames().isEmpty()) {
+            // The rows may be those of a commit whose schemas this node lacks, and the reader is going to compare its
+            // plan with them.
+            Catalog unused = tables.refreshed();
+        }
+        return read;
+    }
+
+    private <T> T readFollowing(@Nullable Snapshot snapshot, Function<IntFunction<SetReads>, T> reading) {
         if (snapshot == null || snapshot.equals(Snapshot.OF_REQUEST)) {
             return tables.following(() -> reading.apply(sets::set));
         }

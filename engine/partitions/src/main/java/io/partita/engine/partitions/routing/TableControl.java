@@ -4,6 +4,7 @@ import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.billing.CapacityRules;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.capacity.ScalingTarget;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -94,6 +95,9 @@ public final class TableControl {
     /** Creates a table, which may be the replica of one in another region. */
     TableDescription create(TableDefinition declared, Replication replication) {
         TableValidation.check(declared);
+        if (ForkName.isFork(declared.name())) {
+            Drafts.requireLevel(catalog);
+        }
         declared.indexes().forEach(this::checkName);
         checkFeatures(
                 declared.settings().capacity().maxima(),
@@ -330,7 +334,7 @@ public final class TableControl {
         if (view != null) {
             requireCommitTimes("Streams need");
             Instant latest = catalog.refreshed().streams().all().stream()
-                    .filter(stream -> stream.name().equals(definition.name()))
+                    .filter(stream -> stream.name().equals(ForkName.tableOf(definition.name())))
                     .map(TableStream::created)
                     .reduce(created, BinaryOperator.maxBy(Comparator.naturalOrder()));
             created = Instant.ofEpochMilli(Math.max(clock.millis(), latest.toEpochMilli() + 1));
@@ -463,7 +467,7 @@ public final class TableControl {
 
     private Table table(String name) {
         checkOpen();
-        Table table = catalog.refreshed().table(name);
+        Table table = catalog.decided(name::equals).table(name);
         if (table == null) {
             throw CatalogRefusals.noTable(name);
         }
@@ -520,7 +524,7 @@ public final class TableControl {
 
     public List<String> list() {
         checkOpen();
-        return catalog.refreshed().tables().stream().map(Table::name).toList();
+        return catalog.decided(name -> true).tables().stream().map(Table::name).toList();
     }
 
     /** Whether a table exists, and is not known to be empty. Only a store of one process has exact sizes at hand. */

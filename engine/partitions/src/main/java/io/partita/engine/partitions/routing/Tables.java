@@ -25,7 +25,7 @@ final class Tables {
     Table table(String name) {
         Table table = source.catalog().table(name);
         if (table == null) {
-            table = source.refreshed().table(name);
+            table = source.decided(name::equals).table(name);
         }
         if (table == null) {
             throw CatalogRefusals.noTable();

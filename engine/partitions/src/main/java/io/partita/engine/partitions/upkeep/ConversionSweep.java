@@ -44,6 +44,7 @@ public record ConversionSweep(ReplicaSets sets) {
                         .filter(place -> place.index() == null
                                 && place.partition().isServedBy(replica.replicaSetId())
                                 && ConversionWriter.takes(place.table())
+                                && !catalog.forks().concern(place.table())
                                 && !rest(replica, place).isEmpty());
     }
 

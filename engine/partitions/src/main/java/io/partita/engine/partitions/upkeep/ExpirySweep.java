@@ -69,7 +69,8 @@ public final class ExpirySweep {
     public boolean step(Replica replica) {
         byte[] cursor = cursors.getOrDefault(replica.replicaSetId(), BEGINNING);
         List<Table> tables = replica.catalog().tables().stream()
-                .filter(table -> table.timeToLive().attribute() != null)
+                .filter(table -> table.timeToLive().attribute() != null
+                        && !replica.catalog().forks().concern(table))
                 .sorted(Comparator.comparingInt(Table::id))
                 .toList();
         Step step = new Step(replica, millis.getAsLong());

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.upkeep;
 
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -44,6 +45,11 @@ public final class GuardSweep {
         IndexedGuards guards = replica.guards();
         passes.keySet().retainAll(guards.guardTables());
         for (int table : guards.guardTables()) {
+            Table stored = replica.catalog().table(table);
+            if (stored == null || replica.catalog().forks().concern(stored)) {
+                passes.remove(table);
+                continue;
+            }
             Set<AttributeValue> constraints = guards.constraints(table);
             Pass pass = passes.get(table);
             KeyRange rest = pass != null && pass.constraints().equals(constraints) ? pass.rest() : begin(table, guards);

@@ -244,7 +244,10 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         long start = waits.nanoTime().getAsLong();
         Table table = source.replica().catalog().table(id);
         // The records of a dropped index have to be removed too, or the next leader would replay them into a new index.
-        boolean removesRecords = table != null && table.globalIndexes().isEmpty();
+        // A fork brings new indexes too.
+        boolean removesRecords = table != null
+                && (table.globalIndexes().isEmpty()
+                        || source.replica().catalog().forks().concern(table));
         boolean isCaughtUp = true;
         // The changes that arrive while it waits for one partition do not count for the next.
         Map<Integer, Long> targets = new LinkedHashMap<>();

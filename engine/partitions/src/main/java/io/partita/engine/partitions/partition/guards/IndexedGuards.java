@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.guards;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.gate.UniqueIndexes;
@@ -18,6 +19,7 @@ import io.partita.engine.storage.key.KeyBuffer;
 import io.partita.engine.storage.key.KeyEncoding;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,22 +43,49 @@ public final class IndexedGuards {
 
     static IndexedGuards of(Catalog catalog) {
         Map<Integer, Served> all = new HashMap<>();
+        Map<String, Table> owners = new HashMap<>();
         for (Table owner : catalog.tables()) {
-            String name = GuardOwners.guardsOf(owner.definition(), owner.created());
+            String name = owner.isFork() ? null : guardsOf(owner);
             Table guards = name == null ? null : catalog.table(name);
-            if (guards != null && guards.key().equals(GuardItems.KEY)) {
-                // No index has all values of a guard table that two tables claim.
-                all.put(
-                        guards.id(),
-                        new Served(
-                                guards,
-                                owner,
-                                all.containsKey(guards.id()) ? Map.of() : indexes(owner),
-                                UniqueIndexes.packedCounts(owner.definition())));
+            if (guards != null) {
+                owners.put(name, owner);
+                serve(all, guards, owner);
+            }
+        }
+        for (String draft : catalog.forks().drafts()) {
+            // Only the newest fork of a table takes writes. It has the highest id.
+            List<Table> forks = catalog.forks().of(draft).stream()
+                    .filter(Table::isFork)
+                    .sorted(Comparator.comparingInt(Table::id))
+                    .toList();
+            Map<@Nullable String, Table> ofDraft = new HashMap<>(owners);
+            forks.forEach(fork -> ofDraft.put(guardsOf(fork), fork));
+            for (Table guards : forks) {
+                Table owner = ofDraft.get(ForkName.tableOf(guards.name()));
+                if (owner != null) {
+                    serve(all, guards, owner);
+                }
             }
         }
         all.values().removeIf(served -> served.indexes().isEmpty());
         return new IndexedGuards(Map.copyOf(all));
+    }
+
+    private static @Nullable String guardsOf(Table owner) {
+        return GuardOwners.guardsOf(owner.definition(), owner.created());
+    }
+
+    /** No index has all values of a guard table that two tables claim. */
+    private static void serve(Map<Integer, Served> all, Table guards, Table owner) {
+        if (guards.key().equals(GuardItems.KEY)) {
+            all.put(
+                    guards.id(),
+                    new Served(
+                            guards,
+                            owner,
+                            all.containsKey(guards.id()) ? Map.of() : indexes(owner),
+                            UniqueIndexes.packedCounts(owner.definition())));
+        }
     }
 
     private static Map<AttributeValue, Index> indexes(Table owner) {
@@ -89,6 +118,7 @@ public final class IndexedGuards {
             Table guards = catalog.table(id);
             if (owner != null
                     && guards != null
+                    && !guards.isFork()
                     && guards.name().equals(served.guards().name())
                     && served.indexes().keySet().stream()
                             .anyMatch(constraint -> !later.constraints(id).contains(constraint)

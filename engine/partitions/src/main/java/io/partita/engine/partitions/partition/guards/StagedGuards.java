@@ -48,7 +48,9 @@ public final class StagedGuards {
             IndexedGuards next = IndexedGuards.of(catalog.staged());
             staged.incompleteIn(catalog.staged(), next).forEach(drop);
             catalog.staged().tables().stream()
-                    .filter(table -> table.version() > version)
+                    .filter(table -> table.version() > version
+                            && !table.isFork()
+                            && !table.forkState().isClosed())
                     .forEach(this::disownLostGuards);
             staged = next;
         }

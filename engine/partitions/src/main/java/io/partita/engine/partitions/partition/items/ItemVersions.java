@@ -30,6 +30,11 @@ public final class ItemVersions {
         }
     }
 
+    /** Any item may have changed. */
+    public void writtenAll() {
+        last = null;
+    }
+
     private static int place(byte[] storageKey) {
         int hash = Arrays.hashCode(storageKey);
         return (hash ^ hash >>> 16) & PLACES - 1;

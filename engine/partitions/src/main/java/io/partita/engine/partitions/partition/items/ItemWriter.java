@@ -1,9 +1,11 @@
 package io.partita.engine.partitions.partition.items;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Expiry;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
@@ -23,6 +25,7 @@ import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
 import io.partita.engine.partitions.partition.guards.IndexedValue;
 import io.partita.engine.partitions.partition.guards.StagedGuards;
+import io.partita.engine.partitions.partition.layers.LayerFolding;
 import io.partita.engine.partitions.partition.shards.ShardWriter;
 import io.partita.engine.partitions.partition.sizes.ItemCollections;
 import io.partita.engine.partitions.partition.sizes.Statistics;
@@ -58,6 +61,7 @@ public final class ItemWriter {
     private final ItemVersions versions;
     private final ShardWriter shards;
     private final OriginWriter origins;
+    private final LayerFolding folding;
 
     public ItemWriter(
             StagedCatalog catalog,
@@ -70,7 +74,9 @@ public final class ItemWriter {
             PreparedItems prepared,
             Shares shares,
             ItemVersions versions,
-            ShardWriter shards) {
+            ShardWriter shards,
+            LayerFolding folding) {
+        this.folding = folding;
         this.shards = shards;
         this.origins = new OriginWriter(writes);
         this.catalog = catalog;
@@ -168,6 +174,9 @@ public final class ItemWriter {
         Item stored = value == null ? stored(storageKey) : guards.read(value, storageKey);
         Item before = stored == null ? null : place.table().current(stored);
         Item after = WriteEffect.after(command, place.table(), before, isPart);
+        if (catalog.staged().forks().isFrozen(place.table())) {
+            refuseFrozen(place.table(), isCheck);
+        }
         if (prepared.isShared(storageKey) && !SharedLocks.allows(place.table(), command, after)) {
             throw StoreException.conflict();
         }
@@ -180,6 +189,15 @@ public final class ItemWriter {
                 after,
                 isCheck,
                 command instanceof ItemCommand.DeleteItem delete && delete.isExpiry());
+    }
+
+    /** The delete of a parent checks a stamp, which a fork of the guards may have replaced. Its client plans again, and then waits for the child table. */
+    private static void refuseFrozen(Table table, boolean isCheck) {
+        if (GuardOwners.isGuardTable(table.name())) {
+            throw StoreException.schemaChanged(ForkName.tableOf(table.name()));
+        } else if (!isCheck) {
+            throw CatalogRefusals.inDraft(table);
+        }
     }
 
     /**
@@ -250,7 +268,7 @@ public final class ItemWriter {
     public void stageExpiry(long sequence, long time, byte[] storageKey, Instant now) {
         PartitionPlace place = catalog.served(storageKey);
         String attribute = place == null ? null : place.table().timeToLive().attribute();
-        if (place == null || attribute == null || isLocked(storageKey)) {
+        if (place == null || attribute == null || isLocked(place, storageKey)) {
             return;
         }
         Item item = stored(storageKey);
@@ -259,15 +277,16 @@ public final class ItemWriter {
         }
     }
 
-    private boolean isLocked(byte[] storageKey) {
-        return prepared.holder(storageKey) != null
+    private boolean isLocked(PartitionPlace place, byte[] storageKey) {
+        return catalog.staged().forks().concern(place.table())
+                || prepared.holder(storageKey) != null
                 || prepared.isShared(storageKey)
                 || shares.isGuarded(storageKey, null);
     }
 
     /** Stores an item in the generation of its table. Returns false if a transaction has locked it. */
     boolean stageConversion(long sequence, long time, PartitionPlace place, byte[] storageKey) {
-        if (isLocked(storageKey)) {
+        if (isLocked(place, storageKey)) {
             return false;
         }
         ConversionHistory conversions = place.table().conversions();
@@ -354,6 +373,7 @@ public final class ItemWriter {
             collections.check(growth);
         }
         versions.written(storageKey, change.sequence());
+        folding.beforeWrite(change.sequence(), table, storageKey);
         byte[] encoded = stage(new ItemLocation(table, partition, storageKey), change, local, growth);
         if (table.replication().isGlobal()) {
             origins.stage(

@@ -28,10 +28,14 @@ public final class ShardWriter {
 
     /** Adds a change to the open shard of its partition, if the table has a stream and the item is another one than before. */
     public void append(PartitionPlace place, ChangeRecord change, boolean isExpiry) {
+        if (place.table().isFork()) {
+            return;
+        }
         ConversionHistory conversions = place.table().conversions();
         if (place.table().definition().settings().stream().isOn()
                 && change.before() != null
-                && ItemGenerations.isOutdated(conversions, change.before())) {
+                && ItemGenerations.isOutdated(conversions, change.before())
+                && (change.after() == null || !ItemGenerations.isOutdated(conversions, change.after()))) {
             // A stream shows the conversion of an item before its next write, but no former names of its key.
             Item converted = place.table().current(change.before());
             if (conversions.hasKept(place.table().key(), ItemEncoding.generation(change.before()))) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.staging;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Partition;
@@ -128,5 +129,29 @@ public final class CatalogRefusals {
                 ErrorCode.LIMIT_EXCEEDED,
                 "Subscriber limit exceeded: Only 1 online index can be created or deleted simultaneously per table;"
                         + " an index of table " + table + " is being created");
+    }
+
+    /** Of a write or a change that has to wait for a draft. */
+    public static StoreException inDraft(Table table) {
+        return new StoreException(
+                ErrorCode.GUARDED,
+                "A transaction is changing the table " + ForkName.tableOf(table.name())
+                        + "; try again when it has ended");
+    }
+
+    /** The same for work that its caller begins again later. */
+    public static StoreException pinned(Table table) {
+        return new StoreException(
+                ErrorCode.RESOURCE_IN_USE, String.valueOf(inDraft(table).getMessage()));
+    }
+
+    /** Of a table that waits for the verdict of a commit. Routers try again, as after a move. */
+    public static StoreException closed() {
+        return new StoreException(ErrorCode.MOVED, "A transaction is being committed to the table");
+    }
+
+    public static StoreException lostDraft(String cause) {
+        return new StoreException(
+                ErrorCode.TRANSACTION_CONFLICT, "The transaction has lost its tables, because " + cause);
     }
 }

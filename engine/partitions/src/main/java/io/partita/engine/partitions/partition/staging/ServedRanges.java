@@ -57,4 +57,14 @@ public final class ServedRanges {
         }
         return KeyRanges.of(all);
     }
+
+    /** Fails with MOVED if the table of one of some ranges waits for the verdict of a commit. */
+    public static void checkOpen(Catalog catalog, KeyRanges ranges) {
+        if (catalog.forks().hasStacks()
+                && ranges.list().stream()
+                        .map(range -> catalog.forks().stackOf(range.from()))
+                        .anyMatch(stack -> stack != null && stack.isClosed())) {
+            throw CatalogRefusals.closed();
+        }
+    }
 }

@@ -10,9 +10,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,11 @@ public final class StagedWrites {
     private final NavigableMap<byte[], WriteBatch.Change> entries = new TreeMap<>(Arrays::compareUnsigned);
 
     private int sorted;
+
+    /** The keys of the batch, as far as {@link #isWritten} has listed them. */
+    private final Set<Key> written = new HashSet<>();
+
+    private int listed;
 
     /** The commit time of each change, as far as {@link #at} has said it. */
     private long[] times = new long[FEW];
@@ -81,6 +88,14 @@ public final class StagedWrites {
             WriteBatch.Kind kind = value == null ? WriteBatch.Kind.DELETE : WriteBatch.Kind.PUT;
             latest.put(new Key(keys.get(i)), new WriteBatch.Change(kind, keys.get(i), value));
         }
+    }
+
+    /** Whether the batch puts or deletes a key. */
+    public boolean isWritten(byte[] key) {
+        for (; listed < position(); listed++) {
+            written.add(new Key(batch.changes().get(listed).key()));
+        }
+        return written.contains(new Key(key));
     }
 
     /** The number in a row, or 0 if there is no row. */
@@ -176,6 +191,8 @@ public final class StagedWrites {
         lookedUp = 0;
         entries.clear();
         sorted = 0;
+        written.clear();
+        listed = 0;
     }
 
     /** A key in a map. */

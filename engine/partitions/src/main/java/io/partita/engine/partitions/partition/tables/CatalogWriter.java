@@ -1,9 +1,11 @@
 package io.partita.engine.partitions.partition.tables;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.ForkChanges;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
@@ -28,6 +30,7 @@ import io.partita.engine.partitions.partition.staging.StagedCluster;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +76,8 @@ public final class CatalogWriter {
             copies.stage(sequence, adopt);
         } else if (command instanceof ForgetTable forget) {
             copies.stage(forget);
+        } else if (command instanceof CatalogCommand.ForkCommand step) {
+            new ForkWriter(catalog, copies, removal).stage(sequence, step);
         } else if (command instanceof SplitPartition split) {
             splitPartition(sequence, split);
         } else if (command instanceof AdvanceMove advance) {
@@ -92,7 +97,7 @@ public final class CatalogWriter {
             createTable(create);
         } else if (command instanceof CatalogCommand.DropTable drop) {
             Table table = table(drop.table());
-            if (table.definition().settings().deletionProtected()) {
+            if (table.definition().settings().deletionProtected() && !table.isFork()) {
                 throw CatalogRefusals.tableProtected();
             }
             dropTable(table);
@@ -129,6 +134,10 @@ public final class CatalogWriter {
         Table table = catalog.staged().table(name);
         if (table == null) {
             throw CatalogRefusals.noTable(name);
+        } else if (table.isFork() && catalog.staged().forks().isCommitting(table.draft())) {
+            throw CatalogRefusals.pinned(table);
+        } else if (table.forkState().isClosed()) {
+            throw CatalogRefusals.closed();
         }
         return table;
     }
@@ -164,11 +173,13 @@ public final class CatalogWriter {
     /** Under another id, whose ranges are empty. */
     private void truncateTable(Table table) {
         table.replication().refuse(table.name(), "be truncated");
-        if (table.definition().settings().stream().isOn()) {
+        Table origin = Objects.requireNonNullElse(
+                catalog.staged().table(new ForkChanges(catalog.staged()).originOf(table)), table);
+        if (origin.definition().settings().stream().isOn()) {
             throw StoreException.validation(
                     "Table " + table.name()
                             + " has a stream, which would not show a truncation; delete its items, or switch the stream off first");
-        } else if (table.journal() != null) {
+        } else if (origin.journal() != null) {
             throw StoreException.validation(
                     "Table " + table.name()
                             + " has point-in-time recovery, whose history would not show a truncation; delete its items, or switch it off first");
@@ -198,6 +209,11 @@ public final class CatalogWriter {
     /** @param table the one that is to have the name, or null for a new one */
     private void checkName(@Nullable Table table, String name) {
         String shown = name.startsWith(Table.HIDDEN) ? name.substring(Table.HIDDEN.length()) : name;
+        if (catalog.staged().forks().closedNames().contains(shown)) {
+            throw CatalogRefusals.closed();
+        } else if (table != null && !name.equals(table.name()) && (table.isFork() || ForkName.isFork(name))) {
+            throw StoreException.validation("A fork keeps its name until its commit");
+        }
         for (String taken : List.of(shown, Table.HIDDEN + shown)) {
             Table other = catalog.staged().table(taken);
             if (other != null && (table == null || other.id() != table.id())) {
@@ -223,6 +239,7 @@ public final class CatalogWriter {
         if (partition.replicaSetId() != move.from()) {
             throw CatalogRefusals.elsewhere(partition, move.from());
         } else if (relocation == null) {
+            checkUnpinned(place.table());
             checkTakesPartitions(move.to());
             catalog.stage(catalog.staged().withRelocation(place, move.to()));
         } else if (relocation.to() != move.to()) {
@@ -280,7 +297,14 @@ public final class CatalogWriter {
         } else if (partition.relocation() != null) {
             throw CatalogRefusals.moving(partition.id());
         }
+        checkUnpinned(place.table());
         change(sequence, place.table(), catalog.staged().withSplit(place, at));
+    }
+
+    private void checkUnpinned(Table table) {
+        if (catalog.staged().forks().isPinned(table)) {
+            throw CatalogRefusals.pinned(table);
+        }
     }
 
     private void createIndex(CatalogCommand.CreateIndex create) {
@@ -290,6 +314,9 @@ public final class CatalogWriter {
         }
         if (isFilling(table)) {
             throw CatalogRefusals.indexBusy(table.name());
+        }
+        if (catalog.staged().forks().isFrozen(table)) {
+            throw CatalogRefusals.pinned(table);
         }
         if (isFrozen(table)) {
             throw CatalogRefusals.changingHands(table.name());

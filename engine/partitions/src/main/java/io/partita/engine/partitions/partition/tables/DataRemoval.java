@@ -14,16 +14,19 @@ import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.DirtyKeys;
 import io.partita.engine.partitions.partition.sizes.Statistics;
+import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import org.jspecify.annotations.Nullable;
 
 /** Stages the removal of what lies under tables, indexes and partitions that are gone from the catalog, or from here. */
 public final class DataRemoval {
+    private final StagedCatalog catalog;
     private final StagedWrites writes;
     private final Statistics statistics;
     private final ChangeLog changes;
 
-    public DataRemoval(StagedWrites writes, Statistics statistics, ChangeLog changes) {
+    public DataRemoval(StagedCatalog catalog, StagedWrites writes, Statistics statistics, ChangeLog changes) {
+        this.catalog = catalog;
         this.writes = writes;
         this.statistics = statistics;
         this.changes = changes;
@@ -32,6 +35,7 @@ public final class DataRemoval {
     /** All that there is of a table and its indexes. */
     public void table(Table table) {
         remove(table.items().all());
+        writes.batch().delete(SystemKeys.folded(table.id()));
         remove(KeyRange.ofPrefix(Space.COLLECTIONS.prefix(table.id())));
         rows(table.partitions());
         table.indexes().forEach(this::index);
@@ -54,8 +58,11 @@ public final class DataRemoval {
         }
     }
 
-    /** All that there is of an index. */
+    /** All that there is of an index, unless a table has taken it over from a fork. */
     void index(Index index) {
+        if (catalog.staged().partitionsOf(index.id()) != null) {
+            return;
+        }
         remove(index.keyspace().all());
         fills(index);
         if (index.isGlobal()) {

@@ -224,7 +224,8 @@ public final class ReplicaView implements AutoCloseable {
 
     /** How many entries a partition has, by the sizes of the frozen state; empty if these are estimates. */
     public OptionalLong count(Keyspace keyspace, Partition partition) {
-        if (state.get(SystemKeys.estimate(partition.id())) != null) {
+        if (state.get(SystemKeys.estimate(partition.id())) != null
+                || !catalog.forks().isCounted(keyspace.all().from())) {
             return OptionalLong.empty();
         }
         byte[] sizes = state.get(SystemKeys.statistics(partition.id()));

@@ -5,6 +5,7 @@ import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.SystemKeys;
 import io.partita.engine.partitions.partition.guards.IndexedGuards;
 import io.partita.engine.partitions.partition.items.Share;
+import io.partita.engine.partitions.partition.staging.ServedRanges;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import io.partita.engine.storage.OrderedStore;
@@ -45,20 +46,27 @@ public final class ViewSource {
         recorders.add(recorder);
         OrderedStore.State state = null;
         try {
-            state = store.freeze();
-            byte[] row = state.get(APPLIED_INDEX);
-            long index = row == null ? 0 : ByteBuffer.wrap(row).getLong();
-            while (index != 0 && index == unpublished) {
-                LockSupport.parkNanos(1);
-            }
+            Catalog tables;
+            IndexedGuards indexed;
+            long index;
+            // The catalog says how the rows of the state are to be read, so both have to be of one moment.
+            do {
+                if (state != null) {
+                    state.close();
+                    state = null;
+                }
+                tables = catalog.get();
+                state = store.freeze();
+                byte[] row = state.get(APPLIED_INDEX);
+                index = row == null ? 0 : ByteBuffer.wrap(row).getLong();
+                while (index != 0 && index == unpublished) {
+                    LockSupport.parkNanos(1);
+                }
+                indexed = guards.get();
+            } while (!tables.equals(catalog.get()));
+            ServedRanges.checkOpen(tables, ranges);
             return new ReplicaView(
-                    state,
-                    guards.get(),
-                    catalog.get(),
-                    recorder,
-                    index,
-                    time.committed(),
-                    () -> recorders.remove(recorder));
+                    state, indexed, tables, recorder, index, time.committed(), () -> recorders.remove(recorder));
         } catch (RuntimeException failure) {
             recorders.remove(recorder);
             if (state != null) {

@@ -1,0 +1,138 @@
+package io.partita.engine.partitions.routing;
+
+import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.draft.DraftAnswer;
+import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.draft.Publication;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.TransactWriteResponse;
+import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.validation.TableValidation;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.CatalogCommand;
+import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Commits writes together with the publication of forks. The tables are closed from before the verdict until they have their new rows, so no
+ * reader sees a part of the commit. After a failure they stay closed until the client commits again or ends its draft.
+ *
+ * @param writes finds hidden tables too
+ */
+record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch watch, boolean isAlone) {
+
+    TransactWriteResponse run(TransactWriteRequest request, Publication publication) {
+        Drafts.requireLevel(drafts.catalog);
+        check(request, publication);
+        String draft = publication.draft();
+        DraftRecords.State state = drafts.records.find(draft);
+        if (state != null && state.commitTime() == 0) {
+            close(publication);
+        }
+        TransactWriteResponse response = decide(request, draft);
+        try {
+            CallLimit.none().apply(() -> drafts.end(draft, false));
+            request.writes().stream()
+                    .filter(write -> SystemTable.extendsCatalog(write.table()))
+                    .collect(Collectors.toMap(
+                            WriteRequest::table, write -> write, (first, later) -> first, TreeMap::new))
+                    .values()
+                    .forEach(watch::afterWrite);
+        } catch (StoreException delayed) {
+            // The commit stands. The end of the draft repeats the publication, and reports what delays it.
+        }
+        return response;
+    }
+
+    private static void check(TransactWriteRequest request, Publication publication) {
+        Set<@Nullable String> origins = new HashSet<>();
+        for (Publication.Replacement table : publication.tables()) {
+            TableValidation.checkTableName(table.name());
+            origins.add(table.origin());
+        }
+        for (WriteRequest write : request.writes()) {
+            if (write.table().contains(Table.HIDDEN) || origins.contains(write.table())) {
+                throw StoreException.validation(
+                        "A commit that publishes forks cannot also write " + ForkName.tableOf(write.table()));
+            }
+        }
+    }
+
+    private void close(Publication publication) {
+        if (!drafts.catalog.refreshed().forks().isCommitting(publication.draft())) {
+            publication.tables().stream()
+                    .filter(table -> table.fork() == null)
+                    .forEach(table -> finishEarlier(table.name()));
+            publication.tables().stream()
+                    .map(Publication.Replacement::fork)
+                    .filter(Objects::nonNull)
+                    .forEach(drafts::drain);
+            drafts.changes.make(new CatalogCommand.CloseTables(publication));
+        }
+        if (!isAlone) {
+            // A node that knows of closed tables asks for the catalog until they are open again.
+            watch.publish();
+            drafts.records.commitAfter(
+                    publication.draft(), drafts.tables.following(() -> latestTime(publication.draft())));
+        }
+    }
+
+    private void finishEarlier(String dropped) {
+        for (Table table = drafts.tables.table(dropped);
+                table.forkState().isFolding();
+                table = drafts.tables.table(dropped)) {
+            CallLimit.current().check();
+            DraftAnswer unused = drafts.end(table.draft(), true);
+        }
+    }
+
+    /** Confirms that the tables are closed in all their replica sets. No snapshot or archive that lacks the commit has a later time than those. */
+    private long latestTime(String draft) {
+        long time = 0;
+        for (Table table : drafts.catalog.refreshed().forks().of(draft)) {
+            if (!table.isFork()) {
+                time = Math.max(
+                        time,
+                        drafts.step(table).stream()
+                                .mapToLong(Result.Folded::time)
+                                .max()
+                                .orElseThrow(CatalogRefusals::moved));
+            }
+        }
+        return time;
+    }
+
+    private TransactWriteResponse decide(TransactWriteRequest request, String draft) {
+        int count = request.writes().size();
+        TransactWriteRequest all = request.publishing(null)
+                .withWrites(Stream.concat(request.writes().stream(), Stream.of(DraftRecords.verdict(draft)))
+                        .toList());
+        try {
+            return new TransactWriteResponse(
+                    writes.write(all, TransactionLimit.PARTITA).writes().subList(0, count));
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.TRANSACTION_CANCELED) {
+                throw failure;
+            }
+            StoreException ofVerdict = failure.reasons().get(count).failure();
+            if (ofVerdict == null) {
+                throw StoreException.cancelled(failure.reasons().subList(0, count));
+            }
+            throw ofVerdict.code() == ErrorCode.CONDITIONAL_CHECK_FAILED
+                    ? Drafts.expired()
+                    : new StoreException(
+                            ErrorCode.TRANSACTION_IN_PROGRESS, "An earlier attempt at this commit is not decided yet");
+        }
+    }
+}
