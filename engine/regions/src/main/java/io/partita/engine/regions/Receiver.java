@@ -36,7 +36,7 @@ record Receiver(RegionParts parts) {
 
     private RegionRequest.Reply probe(String table, RegionRequest.Probe probe) {
         probe.members().forEach(parts.peers()::require);
-        if (parts.engine().catalog().refreshed().table(table) != null) {
+        if (parts.catalog().refreshed().table(table) != null) {
             throw StoreException.validation("Failed to create a the new replica of table with name: '" + table
                     + "' because one or more replicas already existed as tables.");
         }
@@ -68,7 +68,7 @@ record Receiver(RegionParts parts) {
 
     /** Only a node whose catalog lags asks the metadata set. */
     private Table replica(String table, RegionRequest request, long incarnation) {
-        Table replica = parts.engine().catalog().catalog().table(table);
+        Table replica = parts.catalog().catalog().table(table);
         if (incarnation(replica, request) != incarnation) {
             replica = parts.replicas().replica(table, request.id());
         }

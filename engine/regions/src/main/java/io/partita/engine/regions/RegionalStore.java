@@ -58,7 +58,7 @@ public final class RegionalStore extends ReadThroughStore implements Regions {
 
     @Override
     public List<RegionReplica> replicas(String name) {
-        Table table = parts.engine().catalog().refreshed().visible().table(name);
+        Table table = parts.catalog().refreshed().visible().table(name);
         if (table == null) {
             throw CatalogRefusals.noTable(name);
         }
@@ -71,7 +71,7 @@ public final class RegionalStore extends ReadThroughStore implements Regions {
         LinkCheckpoint checkpoint = parts.links().find(table, region);
         RegionReplica replica = checkpoint == null
                 ? RegionReplica.described(region, TableDescription.Status.CREATING)
-                : checkpoint.report(region, parts.host().now());
+                : checkpoint.report(region, parts.now());
         String problem = !table.replication().region().equals(parts.peers().here())
                 ? ReplicaChanges.misnamed(table)
                 : parts.peers().others().containsKey(region)

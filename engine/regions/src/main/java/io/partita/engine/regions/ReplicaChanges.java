@@ -21,7 +21,7 @@ import java.util.Map;
 record ReplicaChanges(RegionParts parts) {
 
     static void requireFeatures(RegionParts parts) {
-        if (!parts.engine().catalog().hasCommitTimes()) {
+        if (!parts.catalog().hasCommitTimes()) {
             throw new StoreException(
                     ErrorCode.NOT_SUPPORTED,
                     "Global tables need feature level 3; upgrade all nodes of region "
@@ -30,7 +30,7 @@ record ReplicaChanges(RegionParts parts) {
     }
 
     private Table table(String name, String region) {
-        Table table = parts.engine().catalog().refreshed().visible().table(name);
+        Table table = parts.catalog().refreshed().visible().table(name);
         String here = parts.peers().here();
         if (table == null) {
             throw CatalogRefusals.noTable(name);

@@ -1,8 +1,8 @@
 package io.partita.engine.regions;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.backup.HostThreads;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.HostThreads;
 import io.partita.engine.regions.definition.DefinitionSync;
 import io.partita.engine.regions.definition.GlobalTables;
 import io.partita.engine.regions.link.RegionLink;
@@ -52,7 +52,7 @@ final class Replicator implements AutoCloseable {
     }
 
     private Duration follow(DefinitionSync definitions) {
-        if (leads() && parts.engine().catalog().catalog().table(GlobalTables.TABLE) != null) {
+        if (leads() && parts.catalog().catalog().table(GlobalTables.TABLE) != null) {
             Set<String> local = parts.tables().stream()
                     .map(table -> table.replication().id())
                     .collect(Collectors.toSet());

@@ -19,7 +19,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
-import io.partita.engine.partitions.backup.ItemLoader;
+import io.partita.engine.partitions.load.job.ItemLoader;
 import io.partita.shell.progress.Progress;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.partita.engine.cluster.node;
 
 import io.partita.engine.cluster.environment.NodeEnvironment;
 import io.partita.engine.partitions.archive.TimedNames;
-import io.partita.engine.partitions.backup.BackupHost;
+import io.partita.engine.partitions.load.job.BackupHost;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import java.time.Duration;

@@ -47,14 +47,14 @@ final class Archiver {
 
     /** Does a round if this process leads and has something to archive. */
     void roundIfNeeded() {
-        if (!context.host.leads()
-                || withHistory(context.engine.catalog().catalog()).isEmpty()) {
+        if (!context.host().leads()
+                || withHistory(context.engine().catalog().catalog()).isEmpty()) {
             failingSince = null;
             copyFailingSince = null;
             backlogBytes = 0;
             return;
         }
-        long began = context.host.nanoTime();
+        long began = context.host().nanoTime();
         try {
             round();
             failingSince = copyFailingSince;
@@ -108,7 +108,7 @@ final class Archiver {
                 .map(table -> new Inventory.Entry(table.name(), table.id(), table.created(), chains.get(table.id())))
                 .toList();
         if (!entries.equals(listed) || tables.isEmpty()) {
-            new Inventory(time, entries).write(archive, context.host.random());
+            new Inventory(time, entries).write(archive, context.host().random());
             listed = entries;
         }
     }
@@ -128,10 +128,10 @@ final class Archiver {
         for (Table table : catalog.visible().tables()) {
             String name = table.name();
             if (SystemTable.holdsDefinitions(name) && table.recovery().days() < days) {
-                context.engine
+                context.engine()
                         .changes()
                         .make(new CatalogCommand.KeepHistory(
-                                name, days, context.host.now().toEpochMilli()));
+                                name, days, context.host().now().toEpochMilli()));
                 History unused = histories.catchUp(context.table(name));
             }
         }
@@ -161,14 +161,14 @@ final class Archiver {
     }
 
     private void copy(List<Table> tables) {
-        Long since = Objects.requireNonNullElse(copyFailingSince, context.host.nanoTime());
+        Long since = Objects.requireNonNullElse(copyFailingSince, context.host().nanoTime());
         boolean hasFailed = false;
         for (Table table : tables) {
             try {
                 History unused = histories.copy(table);
             } catch (RuntimeException failure) {
                 hasFailed = true;
-                context.threads.report("copying table " + table.name() + " into the archive", failure);
+                context.threads().report("copying table " + table.name() + " into the archive", failure);
             }
         }
         copyFailingSince = hasFailed ? since : null;
@@ -211,7 +211,7 @@ final class Archiver {
         Long since = failingSince;
         return new Archive.Figures(
                 backlogBytes,
-                Duration.ofNanos(since == null ? 0 : Math.max(1, context.host.nanoTime() - since)),
+                Duration.ofNanos(since == null ? 0 : Math.max(1, context.host().nanoTime() - since)),
                 gaps.get());
     }
 }

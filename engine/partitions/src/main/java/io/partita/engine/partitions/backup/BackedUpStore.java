@@ -15,6 +15,7 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -9,6 +9,7 @@ import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.Document;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.keyspace.Journal;
+import io.partita.engine.partitions.load.job.OwnTable;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -35,7 +36,7 @@ final class BackupRecords {
 
     BackupRecords(BackupContext context) {
         this.context = context;
-        this.table = new OwnTable(context.engine, TABLE);
+        this.table = new OwnTable(context.engine(), TABLE);
         this.objects = Objects.requireNonNullElseGet(context.options.objects(), () -> new TableObjects(context));
     }
 
@@ -46,8 +47,10 @@ final class BackupRecords {
             Item row = table.get(DATABASE, DATABASE);
             if (row == null) {
                 String id = String.format(
-                        Locale.ROOT, "%s-%08x", LocalDate.ofInstant(context.host.now(), ZoneOffset.UTC), (int)
-                                context.host.random());
+                        Locale.ROOT,
+                        "%s-%08x",
+                        LocalDate.ofInstant(context.host().now(), ZoneOffset.UTC),
+                        (int) context.host().random());
                 table.put(DATABASE, DATABASE, new Document().with("id", id).encode(), Map.of(), OwnTable.ABSENT);
             } else {
                 known = new ArchiveFiles(objects, OwnTable.decode(row, document -> document.text("id")));

@@ -44,7 +44,7 @@ final class BackupScope {
 
     /** A journal matters only while a table bears its mark, and no backup is taken then. */
     List<Table> all() {
-        return context.engine.catalog().decided(name -> true).visible().tables().stream()
+        return context.engine().catalog().decided(name -> true).visible().tables().stream()
                 .filter(each -> !SystemTable.isPassing(each.name()) && !isJournal(each))
                 .toList();
     }
@@ -99,7 +99,7 @@ final class BackupScope {
      * @throws StoreException UNAVAILABLE after some minutes
      */
     void awaitCommits(Job job) {
-        Gate gate = context.host.isAlone() ? Gate.find(database, context.host::now) : null;
+        Gate gate = context.host().isAlone() ? Gate.find(database, context.host()::now) : null;
         for (long polls = 1; ; polls++) {
             Optional<Table> table = inCommit(of(job));
             if (table.isEmpty()) {

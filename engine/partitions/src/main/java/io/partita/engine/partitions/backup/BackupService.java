@@ -19,6 +19,8 @@ import io.partita.engine.partitions.archive.ArchiveFiles;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.EngineParts;
+import io.partita.engine.partitions.load.job.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -46,7 +48,7 @@ final class BackupService implements Backups, Archive {
         this.context = new BackupContext(engine, options);
         this.records = new BackupRecords(context);
         this.histories = new Histories(context, records);
-        this.jobs = new JobRunner(context, new JobRecords(records.table));
+        this.jobs = new JobRunner(context, records.table);
         this.archiver = new Archiver(context, records, histories);
         this.housekeeping = new Housekeeping(context, records, histories, archiver, jobs);
         this.backups = new OnDemandBackups(context, records, jobs, archiver, new BackupScope(context, database));
@@ -55,11 +57,11 @@ final class BackupService implements Backups, Archive {
         jobs.serve(Job.Kind.BACKUP, backups);
         jobs.serve(Job.Kind.RESTORE, restores);
         jobs.serve(Job.Kind.VERIFY, new Verification(context, records, histories, backups, points));
-        this.rounds = context.threads.loop("archiving", options.every(), () -> {
+        this.rounds = context.threads().loop("archiving", options.every(), () -> {
             archive();
             return options.every();
         });
-        this.tidying = context.threads.loop("housekeeping", Housekeeping.PAUSE, () -> {
+        this.tidying = context.threads().loop("housekeeping", Housekeeping.PAUSE, () -> {
             tidy();
             return Housekeeping.PAUSE;
         });
@@ -74,7 +76,7 @@ final class BackupService implements Backups, Archive {
     }
 
     void tidy() {
-        if (context.host.leads()) {
+        if (context.host().leads()) {
             housekeeping.run();
         }
     }
@@ -127,7 +129,7 @@ final class BackupService implements Backups, Archive {
     @Override
     public void verify(String table) {
         TableValidation.checkTableName(table);
-        Job unused = jobs.start(new Job(Job.Kind.VERIFY, table, context.host.now(), Map.of(), null), Long.MAX_VALUE);
+        Job unused = jobs.start(new Job(Job.Kind.VERIFY, table, context.host().now(), Map.of(), null), Long.MAX_VALUE);
     }
 
     @Override
@@ -145,7 +147,7 @@ final class BackupService implements Backups, Archive {
     @Override
     public void serve(Job.Kind kind, JobWork work) {
         jobs.serve(kind, work);
-        if (context.engine.catalog().catalog().table(BackupRecords.TABLE) != null) {
+        if (context.engine().catalog().catalog().table(BackupRecords.TABLE) != null) {
             jobs.wake();
         }
     }
@@ -190,7 +192,7 @@ final class BackupService implements Backups, Archive {
 
     /** A table that is being filled, as callers see it. */
     TableDescription describeStaged(Table table) {
-        TableDescription hidden = context.store.describeTable(table.name());
+        TableDescription hidden = context.store().describeTable(table.name());
         return new TableDescription(
                 hidden.definition().withName(table.name().substring(Table.HIDDEN.length())),
                 TableDescription.Status.CREATING,
@@ -225,11 +227,11 @@ final class BackupService implements Backups, Archive {
     void close() {
         rounds.close();
         tidying.close();
-        if (context.host.isAlone()
+        if (context.host().isAlone()
                 && context.options.objects() != null
                 && archiver.figures().failingFor().isZero()) {
             context.attempt("archiving", this::archive);
         }
-        context.threads.close();
+        context.threads().close();
     }
 }

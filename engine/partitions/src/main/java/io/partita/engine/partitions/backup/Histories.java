@@ -49,8 +49,8 @@ final class Histories {
     /** What all replica sets have, by journal. */
     Map<Journal, List<Held>> backlogs() {
         Map<Journal, List<Held>> all = new LinkedHashMap<>();
-        for (int id : context.engine.replicaSetIds().get()) {
-            for (JournalBacklog backlog : context.engine.sets().set(id).journals()) {
+        for (int id : context.engine().replicaSetIds().get()) {
+            for (JournalBacklog backlog : context.engine().sets().set(id).journals()) {
                 all.computeIfAbsent(backlog.journal(), any -> new ArrayList<>()).add(new Held(id, backlog));
             }
         }
@@ -60,7 +60,7 @@ final class Histories {
     /** A time up to which all changes of some tables are in the journals, and no further ones will be. */
     long close(List<Table> tables) {
         Cut cut = context.cut(tables);
-        context.store.release(cut.snapshot());
+        context.store().release(cut.snapshot());
         for (int looks = 1; isFolding(tables, cut.time()); looks++) {
             if (looks == MOST_LOOKS) {
                 throw new StoreException(
@@ -97,7 +97,7 @@ final class Histories {
         History history = records.history(journal(table));
         if (history.chain() == null) {
             // A replica set that has not heard of the journal yet would leave out its writes after the cut.
-            context.engine.changes().awaitAdopted(table);
+            context.engine().changes().awaitAdopted(table);
         }
         Cut cut = context.cut(List.of(table));
         try {
@@ -106,11 +106,12 @@ final class Histories {
             if (current == null || !history.journal().equals(current.journal())) {
                 return history;
             }
-            SegmentWriter writer = SegmentWriter.ofBase(archive, history.folder(), cut.time(), context.host.random());
+            SegmentWriter writer = SegmentWriter.ofBase(
+                    archive, history.folder(), cut.time(), context.host().random());
             Segment base = TableScan.copy(context, current, cut, writer, archive, () -> {});
             return records.change(history.journal(), now -> now.with(base, current));
         } finally {
-            context.store.release(cut.snapshot());
+            context.store().release(cut.snapshot());
         }
     }
 
@@ -126,7 +127,7 @@ final class Histories {
         Table described = table;
         while (!history.needsBase() && history.complete() < wanted) {
             // The history may have a newer definition than the caller, and a segment must not bring back an older one.
-            Table current = context.engine.catalog().catalog().table(table.id());
+            Table current = context.engine().catalog().catalog().table(table.id());
             if (current != null && History.description(current) != History.description(described)) {
                 described = current;
                 time = close(List.of(current));
@@ -142,7 +143,7 @@ final class Histories {
      * @param history as it was before the backlogs were listed
      */
     History archive(ArchiveFiles archive, Table table, History history, long time, List<Held> backlogs) {
-        Table current = context.engine.catalog().catalog().table(table.id());
+        Table current = context.engine().catalog().catalog().table(table.id());
         long published = current == null ? 0 : current.forkState().commitTime();
         if (current == null
                 || published > time
@@ -162,7 +163,8 @@ final class Histories {
         if (chain == null || history.needsBase() || time <= history.archived()) {
             return history;
         }
-        SegmentWriter writer = SegmentWriter.ofLog(archive, history.folder(), time, context.host.random());
+        SegmentWriter writer = SegmentWriter.ofLog(
+                archive, history.folder(), time, context.host().random());
         Segment log;
         try {
             backlogs.forEach(held ->
@@ -188,7 +190,7 @@ final class Histories {
     private void drain(int replicaSetId, KeyRange changes, SegmentWriter writer) {
         for (KeyRange rest = changes; ; ) {
             context.checkOpen();
-            JournalPage page = context.engine.sets().set(replicaSetId).readJournal(rest);
+            JournalPage page = context.engine().sets().set(replicaSetId).readJournal(rest);
             for (int i = 0; i < page.keys().size(); i++) {
                 byte[] key = page.keys().get(i);
                 writer.add(
@@ -216,7 +218,7 @@ final class Histories {
 
     void trim(Held held, long time) {
         Command trim = new UpkeepCommand.TrimJournal(held.backlog().journal(), time);
-        Result unused = context.engine
+        Result unused = context.engine()
                 .sets()
                 .set(held.replicaSetId())
                 .propose(List.of(trim))

@@ -11,6 +11,7 @@ import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.Journal;
+import io.partita.engine.partitions.load.job.JobRunner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class Housekeeping {
         for (StoredBackup stored : records.backups()) {
             Instant expires = stored.backup().expires();
             if (stored.backup().state() == Backup.State.DELETED
-                    || (expires != null && expires.isBefore(context.host.now()))) {
+                    || (expires != null && expires.isBefore(context.host().now()))) {
                 records.files().delete(stored.folder());
                 records.delete(stored);
             } else {
@@ -88,7 +89,7 @@ final class Housekeeping {
     }
 
     private long ago(int days) {
-        return TimedNames.micros(context.host.now().minus(Duration.ofDays(days)));
+        return TimedNames.micros(context.host().now().minus(Duration.ofDays(days)));
     }
 
     private void prune(History history, long needed) {

@@ -18,6 +18,7 @@ import io.partita.engine.partitions.archive.SegmentWriter;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.JobRunner;
 import io.partita.engine.partitions.routing.Cut;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +61,7 @@ final class OnDemandBackups implements JobWork {
         this.records = records;
         this.jobs = jobs;
         this.archiver = archiver;
-        this.labels = new Labels(context.host::random);
+        this.labels = new Labels(context.host()::random);
     }
 
     List<Backup> create(@Nullable String table, String name) {
@@ -70,7 +71,7 @@ final class OnDemandBackups implements JobWork {
             return List.of();
         }
         ArchiveFiles unused = records.checkedFiles();
-        Instant now = context.host.now();
+        Instant now = context.host().now();
         String label = labels.next(now);
         Map<String, String> parts = new HashMap<>(BackupScope.parts(table, tables));
         parts.put(NAME, name);
@@ -101,7 +102,7 @@ final class OnDemandBackups implements JobWork {
             // schema behind.
             List<Table> after = scope.of(job);
             if (!versions(after).equals(versions(before))) {
-                context.store.release(cut.snapshot());
+                context.store().release(cut.snapshot());
                 return null;
             }
             Frozen frozen =
@@ -109,7 +110,7 @@ final class OnDemandBackups implements JobWork {
             report.accept(frozen);
             return frozen;
         } catch (RuntimeException failure) {
-            context.store.release(cut.snapshot());
+            context.store().release(cut.snapshot());
             throw failure;
         }
     }
@@ -131,7 +132,7 @@ final class OnDemandBackups implements JobWork {
     }
 
     private TableSchema withSequences(Table table) {
-        return SavedSequences.withCurrent(table.definition().schema(), context.store);
+        return SavedSequences.withCurrent(table.definition().schema(), context.store());
     }
 
     @Override
@@ -191,7 +192,10 @@ final class OnDemandBackups implements JobWork {
             List<StoredBackup> copies = new ArrayList<>();
             for (Table table : frozen.tables()) {
                 SegmentWriter base = SegmentWriter.ofBase(
-                        archive, stored(job, table, cut.time(), null).folder(), cut.time(), context.host.random());
+                        archive,
+                        stored(job, table, cut.time(), null).folder(),
+                        cut.time(),
+                        context.host().random());
                 copies.add(stored(
                                 job,
                                 table,
@@ -209,7 +213,7 @@ final class OnDemandBackups implements JobWork {
                     ? new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(failure.getMessage()), failure)
                     : failure;
         } finally {
-            context.store.release(cut.snapshot());
+            context.store().release(cut.snapshot());
         }
     }
 
@@ -236,7 +240,7 @@ final class OnDemandBackups implements JobWork {
     private boolean isShown(StoredBackup stored) {
         Instant expires = stored.backup().expires();
         return stored.backup().state() != Backup.State.DELETED
-                && (expires == null || expires.isAfter(context.host.now()));
+                && (expires == null || expires.isAfter(context.host().now()));
     }
 
     StoredBackup find(BackupId id) {
@@ -280,7 +284,7 @@ final class OnDemandBackups implements JobWork {
     /** Keeps the last state of a table that is about to be dropped. The backup refers to its history. */
     void keepDropped(Table table, History history) {
         Instant time = TimedNames.instant(history.complete());
-        TableDescription.Size size = context.store.describeTable(table.name()).size();
+        TableDescription.Size size = context.store().describeTable(table.name()).size();
         Backup backup = new Backup(
                 new BackupId(table.name(), labels.next(time)),
                 table.name() + "$DeletedTableBackup",

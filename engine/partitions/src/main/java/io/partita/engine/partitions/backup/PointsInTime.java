@@ -72,10 +72,10 @@ final class PointsInTime {
     }
 
     private void change(String table, int days) {
-        context.engine
+        context.engine()
                 .changes()
                 .make(new CatalogCommand.KeepHistory(
-                        table, days, context.host.now().toEpochMilli()));
+                        table, days, context.host().now().toEpochMilli()));
     }
 
     @Nullable
@@ -99,7 +99,7 @@ final class PointsInTime {
             return new RecoveryWindow(days, since, since);
         }
         Instant latest = TimedNames.instant(history.complete());
-        Instant cutOff = context.host.now().minus(Duration.ofDays(days));
+        Instant cutOff = context.host().now().minus(Duration.ofDays(days));
         return new RecoveryWindow(
                 days, later(TimedNames.instant(history.earliest()), cutOff.isAfter(latest) ? latest : cutOff), latest);
     }

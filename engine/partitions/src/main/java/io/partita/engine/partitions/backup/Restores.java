@@ -20,6 +20,7 @@ import io.partita.engine.partitions.archive.Replay;
 import io.partita.engine.partitions.archive.StoredBackup;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.JobRunner;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -81,7 +82,7 @@ final class Restores implements JobWork {
                 request.overrides() == null ? definition : request.overrides().apply(definition);
         TableValidation.check(target);
         Job job = jobs.start(
-                        new Job(Job.Kind.RESTORE, target.name(), context.host.now(), parts, target), replay.bytes())
+                        new Job(Job.Kind.RESTORE, target.name(), context.host().now(), parts, target), replay.bytes())
                 .unlessFailed();
         return new TableDescription(
                 target, TableDescription.Status.CREATING, 0, job.started(), TableDescription.Size.ZERO, Map.of());

@@ -2,6 +2,7 @@ package io.partita.engine.partitions.backup;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.objects.ObjectStore;
+import io.partita.engine.partitions.load.job.OwnTable;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ final class TableObjects implements ObjectStore {
     private final OwnTable table;
 
     TableObjects(BackupContext context) {
-        this.table = new OwnTable(context.engine, OwnTable.PREFIX + "archive");
+        this.table = new OwnTable(context.engine(), OwnTable.PREFIX + "archive");
     }
 
     /** The name is written last, so an object is whole or absent. */

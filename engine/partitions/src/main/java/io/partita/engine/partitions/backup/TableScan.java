@@ -75,8 +75,8 @@ final class TableScan implements VersionCursor {
                     "Table " + table.name() + " was dropped or truncated while it was read");
         }
         // Replica sets that are not read for a long time would end their views.
-        context.store.renew(cut.snapshot());
-        Page next = context.store.scan(now, cut, lastKey);
+        context.store().renew(cut.snapshot());
+        Page next = context.store().scan(now, cut, lastKey);
         page = next.items().iterator();
         lastKey = next.lastKey();
         hasMore = lastKey != null;

@@ -90,7 +90,7 @@ final class Verification implements JobWork {
                 }
             }
         } finally {
-            context.store.release(cut.snapshot());
+            context.store().release(cut.snapshot());
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.embedded;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.backup.BackupHost;
+import io.partita.engine.partitions.load.job.BackupHost;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -15,7 +15,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.partitions.backup.EngineParts;
+import io.partita.engine.partitions.load.job.EngineParts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -5,6 +5,7 @@ import static io.partita.engine.partitions.backup.BackupBench.TABLE;
 import static io.partita.engine.partitions.backup.BackupBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.partitions.load.job.ItemLoader;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;

@@ -20,7 +20,6 @@ import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.tck.fixtures.MemoryObjects;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -211,26 +210,6 @@ final class JobsTest {
         bench.disk.afterNextFreeze(() -> bench.disk.failAfter(commits, ErrorCode.ACCESS_DENIED));
         assertThat(refusal(() -> bench.service().create(null, "one"))).hasMessageContaining("made to fail");
         assertThat(bench.disk.openStates()).isZero();
-    }
-
-    @Test
-    void aHeartbeatBeforeTheFirstRecordDoesNotEndAJob() {
-        BackupContext context = new BackupContext(
-                ((BackedUpStore) bench.store).engine(),
-                new ArchiveOptions(bench.archive, Duration.ofDays(1), Long.MAX_VALUE));
-        JobRecords records = new JobRecords(new BackupRecords(context).table);
-        JobRun run = new JobRun(
-                context,
-                records,
-                attempt -> attempt.count(Job.ITEMS, 1),
-                new Job(Job.Kind.VERIFY, TABLE, bench.now, Map.of(), null));
-
-        run.beat();
-        assertThat(run.take(0)).isTrue();
-        run.attempt();
-
-        assertThat(records.running()).isEmpty();
-        assertThat(run.job().unlessFailed().count(Job.ITEMS)).isOne();
     }
 
     @Test

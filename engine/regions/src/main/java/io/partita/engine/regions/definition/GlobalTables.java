@@ -1,8 +1,8 @@
 package io.partita.engine.regions.definition;
 
 import io.partita.engine.api.item.Item;
-import io.partita.engine.partitions.backup.EngineParts;
-import io.partita.engine.partitions.backup.OwnTable;
+import io.partita.engine.partitions.load.job.EngineParts;
+import io.partita.engine.partitions.load.job.OwnTable;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

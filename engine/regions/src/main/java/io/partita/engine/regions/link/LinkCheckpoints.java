@@ -1,9 +1,9 @@
 package io.partita.engine.regions.link;
 
 import io.partita.engine.api.item.Item;
-import io.partita.engine.partitions.backup.EngineParts;
-import io.partita.engine.partitions.backup.OwnTable;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.EngineParts;
+import io.partita.engine.partitions.load.job.OwnTable;
 import io.partita.engine.regions.definition.GlobalTables;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

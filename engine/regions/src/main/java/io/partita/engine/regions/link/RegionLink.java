@@ -53,9 +53,8 @@ public final class RegionLink {
 
     /** Goes on at the checkpoint of the link, if it has one. */
     public RegionLink(RegionParts parts, Table table, String region) {
-        LinkCheckpoint last = Objects.requireNonNullElse(
-                parts.links().find(table, region),
-                LinkCheckpoint.first(parts.host().now()));
+        LinkCheckpoint last =
+                Objects.requireNonNullElse(parts.links().find(table, region), LinkCheckpoint.first(parts.now()));
         this.parts = parts;
         this.region = region;
         this.generation = last.generation();
@@ -154,14 +153,13 @@ public final class RegionLink {
     }
 
     private long closedTime(Table table) {
-        Cut cut = parts.store()
-                .cut(List.of(table.id()), TimedNames.micros(parts.host().now()), CUT);
+        Cut cut = parts.store().cut(List.of(table.id()), TimedNames.micros(parts.now()), CUT);
         parts.store().release(cut.snapshot());
         return cut.time();
     }
 
     private boolean follow(Table table) {
-        Instant begin = parts.host().now();
+        Instant begin = parts.now();
         if (changes == null) {
             changes = new ChangedKeys(parts.store().streams(), table, position);
         }
@@ -227,13 +225,7 @@ public final class RegionLink {
                             table,
                             region,
                             new LinkCheckpoint(
-                                    generation,
-                                    copyFrom,
-                                    position,
-                                    conflicts,
-                                    caughtUp,
-                                    parts.host().now(),
-                                    problem));
+                                    generation, copyFrom, position, conflicts, caughtUp, parts.now(), problem));
             savedAt = parts.host().nanoTime();
             isUnsaved = false;
         }

@@ -1,8 +1,8 @@
 package io.partita.engine.regions.link;
 
-import io.partita.engine.partitions.backup.BackupHost;
-import io.partita.engine.partitions.backup.EngineParts;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.load.job.BackupHost;
+import io.partita.engine.partitions.load.job.EngineParts;
 import io.partita.engine.partitions.routing.CatalogSource;
 import io.partita.engine.partitions.routing.ItemStates;
 import io.partita.engine.partitions.routing.PublishedTables;
@@ -12,6 +12,7 @@ import io.partita.engine.regions.definition.GlobalTables;
 import io.partita.engine.regions.definition.LocalReplicas;
 import io.partita.engine.regions.definition.SharedDefinition;
 import io.partita.engine.regions.message.Peers;
+import java.time.Instant;
 import java.util.List;
 
 /** What the work on the global tables of a region uses. Safe for any number of threads. */
@@ -36,6 +37,14 @@ public record RegionParts(
                 records,
                 new LocalReplicas(engine, store, records, peers.here()),
                 new LinkCheckpoints(engine));
+    }
+
+    public CatalogSource catalog() {
+        return engine.catalog();
+    }
+
+    public Instant now() {
+        return host().now();
     }
 
     public BackupHost host() {

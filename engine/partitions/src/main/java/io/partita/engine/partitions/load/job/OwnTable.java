@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.document.StoredMap;
@@ -74,7 +74,7 @@ public final class OwnTable {
     }
 
     /** The first rows of a group whose ids begin with a prefix and sort after another id. */
-    List<Item> page(String group, String prefix, String after, int limit) {
+    public List<Item> page(String group, String prefix, String after, int limit) {
         KeyCondition key = new KeyCondition(
                 AttributeValue.of(group),
                 prefix.isEmpty() ? null : new KeyCondition.BeginsWith(AttributeValue.of(prefix)));
@@ -150,7 +150,7 @@ public final class OwnTable {
         return Condition.equal(Path.of(attribute), AttributeValue.of(number));
     }
 
-    static String id(Item row) {
+    public static String id(Item row) {
         return new StoredMap(row.attributes()).text(ID);
     }
 
@@ -162,7 +162,7 @@ public final class OwnTable {
         return ((AttributeValue.BinaryValue) Objects.requireNonNull(row.get(DATA))).bytes();
     }
 
-    static <T> T decode(Item row, Function<StoredMap, T> decoding) {
+    public static <T> T decode(Item row, Function<StoredMap, T> decoding) {
         return Document.decode(data(row), "The database's record of " + id(row), decoding);
     }
 }

@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
  * its job has started, so every step can be repeated.
  */
 final class StagedTable {
-    private final BackupContext context;
+    private final JobContext context;
     private final TableDefinition definition;
     private final Instant created;
     private final String hidden;
 
-    StagedTable(BackupContext context, TableDefinition definition, Instant created) {
+    StagedTable(JobContext context, TableDefinition definition, Instant created) {
         this.context = context;
         this.definition = definition.withSettings(definition.settings().withReplication(Replication.NONE));
         this.created = created;
@@ -58,20 +58,21 @@ final class StagedTable {
             return false;
         }
         checkFree();
-        context.engine.create(
-                definition
-                        .withName(hidden)
-                        .withIndexes(definition.indexes().stream()
-                                .filter(index -> !index.isGlobal())
-                                .toList()),
-                created);
+        context.engine()
+                .create(
+                        definition
+                                .withName(hidden)
+                                .withIndexes(definition.indexes().stream()
+                                        .filter(index -> !index.isGlobal())
+                                        .toList()),
+                        created);
         return true;
     }
 
     ItemLoader loader() {
         return new ItemLoader(
-                context.store,
-                context.store.describeTable(hidden),
+                context.store(),
+                context.store().describeTable(hidden),
                 context::pause,
                 batch -> context.inBackground("load", batch));
     }
@@ -88,9 +89,9 @@ final class StagedTable {
             if (missing == null) {
                 rename(table);
             } else if (table.index(missing.name()) == null) {
-                context.engine.place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
+                context.engine().place(placement -> new CatalogCommand.CreateIndex(hidden, missing, placement));
             } else {
-                context.engine.changes().awaitFilled(hidden, missing.name());
+                context.engine().changes().awaitFilled(hidden, missing.name());
             }
         }
         if (own(definition.name()) == null) {
@@ -105,7 +106,7 @@ final class StagedTable {
 
     private void rename(Table table) {
         try {
-            context.engine
+            context.engine()
                     .changes()
                     .make(new CatalogCommand.AlterTable(
                             hidden, table.version(), table.definition().withName(definition.name())));
@@ -119,7 +120,7 @@ final class StagedTable {
 
     void drop() {
         if (own(hidden) != null) {
-            context.engine.changes().make(new CatalogCommand.DropTable(hidden));
+            context.engine().changes().make(new CatalogCommand.DropTable(hidden));
         }
     }
 }

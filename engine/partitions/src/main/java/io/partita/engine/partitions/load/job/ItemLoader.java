@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;

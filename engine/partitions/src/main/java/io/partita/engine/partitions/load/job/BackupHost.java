@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.backup.Archive;
@@ -20,7 +20,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the jobs that this process has accepted. The leading process also takes over those whose owners are silent. Safe for any number of threads. */
-final class JobRunner {
+public final class JobRunner {
     static final Duration BEAT = Duration.ofSeconds(2);
 
     private static final Duration SILENCE = Duration.ofSeconds(30);
@@ -30,7 +30,7 @@ final class JobRunner {
     /** A job holds up to about 50 MB, so further ones wait. */
     private static final int MOST_AT_ONCE = 4;
 
-    private final BackupContext context;
+    private final JobContext context;
     private final JobRecords records;
     private final Map<Job.Kind, JobWork> works = new ConcurrentHashMap<>();
     private final Map<String, JobRun> own = new ConcurrentSkipListMap<>();
@@ -39,29 +39,29 @@ final class JobRunner {
 
     private final Leases<String> leases;
 
-    JobRunner(BackupContext context, JobRecords records) {
+    public JobRunner(JobContext context, OwnTable records) {
         this.context = context;
-        this.records = records;
-        this.leases = new Leases<>(() -> context.host.nanoTime());
-        this.tending = context.threads.loop("jobs", BEAT, this::tend);
+        this.records = new JobRecords(records);
+        this.leases = new Leases<>(() -> context.host().nanoTime());
+        this.tending = context.threads().loop("jobs", BEAT, this::tend);
     }
 
-    void serve(Job.Kind kind, JobWork work) {
+    public void serve(Job.Kind kind, JobWork work) {
         works.put(kind, work);
     }
 
     /** Looks for jobs to take over. */
-    void wake() {
+    public void wake() {
         tending.wakeAfter(Duration.ZERO);
     }
 
     /** See {@link Archive#start}. */
-    Job start(Job job, long bytes) {
-        return start(job, () -> bytes <= BackupContext.SMALL_BYTES);
+    public Job start(Job job, long bytes) {
+        return start(job, () -> bytes <= JobContext.SMALL_BYTES);
     }
 
     /** @param isQuick is asked after the preparation, whether the job can be done before its caller gets an answer */
-    Job start(Job job, BooleanSupplier isQuick) {
+    public Job start(Job job, BooleanSupplier isQuick) {
         makeRoom(job);
         JobRun run = new JobRun(context, records, Objects.requireNonNull(works.get(job.kind())), job);
         String id = JobRecords.id(job.kind(), job.id());
@@ -145,43 +145,42 @@ final class JobRunner {
     }
 
     /** @throws StoreException UNAVAILABLE unless this process still owns the job. It then does so for 30 seconds more */
-    void checkOwned(Job job) {
+    public void checkOwned(Job job) {
         JobRun run = own.get(JobRecords.id(job.kind(), job.id()));
         if (run == null || !run.beat()) {
             throw JobRun.takenOver();
         }
     }
 
-    @Nullable
-    Job find(Job.Kind kind, String id) {
+    public @Nullable Job find(Job.Kind kind, String id) {
         JobRun run = own.get(JobRecords.id(kind, id));
         return run == null || run.isOver() ? records.find(kind, id) : run.job();
     }
 
-    List<Job> all(Job.Kind kind) {
+    public List<Job> all(Job.Kind kind) {
         return records.all(kind);
     }
 
     /** Whether the request of a running job has a part. */
-    boolean isRunningWith(String name, String value) {
+    public boolean isRunningWith(String name, String value) {
         return records.running().stream()
                 .anyMatch(owned -> value.equals(owned.job().request().get(name)));
     }
 
     private @Nullable Duration tend() {
         own.values().forEach(JobRun::beat);
-        if (context.host.leads()) {
+        if (context.host().leads()) {
             Set<String> running = new HashSet<>();
             for (JobRecords.Owned owned : records.running()) {
                 String id = JobRecords.id(owned.job().kind(), owned.job().id());
                 running.add(id);
-                if (context.host.isAlone() || leases.hasExpired(id, owned, SILENCE)) {
+                if (context.host().isAlone() || leases.hasExpired(id, owned, SILENCE)) {
                     takeOver(id, owned);
                 }
             }
             leases.retain(running);
         }
-        return own.isEmpty() && context.host.isAlone() ? null : BEAT;
+        return own.isEmpty() && context.host().isAlone() ? null : BEAT;
     }
 
     private void takeOver(String id, JobRecords.Owned owned) {

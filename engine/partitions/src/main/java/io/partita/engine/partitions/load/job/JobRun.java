@@ -1,4 +1,4 @@
-package io.partita.engine.partitions.backup;
+package io.partita.engine.partitions.load.job;
 
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
@@ -20,7 +20,7 @@ final class JobRun implements JobWork.Run {
     private static final GrowingPause PAUSE = GrowingPause.ofMillis(500, 60_000);
     private static final int LONGEST_MESSAGE = 2_000;
 
-    private final BackupContext context;
+    private final JobContext context;
     private final JobRecords records;
     private final JobWork work;
     private final Job job;
@@ -36,12 +36,12 @@ final class JobRun implements JobWork.Run {
     /** Whether its record is stored. An earlier heartbeat would find no record, and conclude that the job was taken over. */
     private volatile boolean isTaken;
 
-    JobRun(BackupContext context, JobRecords records, JobWork work, Job job) {
+    JobRun(JobContext context, JobRecords records, JobWork work, Job job) {
         this.context = context;
         this.records = records;
         this.work = work;
         this.job = job;
-        this.owner = context.host.random() | 1;
+        this.owner = context.host().random() | 1;
         this.target = job.target() == null ? null : new StagedTable(context, job.target(), job.started());
         job.counts().forEach(this::add);
     }
@@ -103,7 +103,7 @@ final class JobRun implements JobWork.Run {
 
     /** Whether the job has ended, or belongs to another process now. */
     boolean isOver() {
-        return isOver || context.threads.isClosed();
+        return isOver || context.threads().isClosed();
     }
 
     /** Stores the counts, which shows that the owner lives, and returns whether this is still the owner. */
@@ -151,10 +151,10 @@ final class JobRun implements JobWork.Run {
             if (target != null && beat()) {
                 target.publish();
             }
-            return new Job.End(context.host.now(), null, "");
+            return new Job.End(context.host().now(), null, "");
         } catch (StoreException failure) {
             if (ItemLoader.mayPass(failure) && attempts < MOST_ATTEMPTS) {
-                context.threads.report(name(), failure);
+                context.threads().report(name(), failure);
                 return null;
             }
             return failed(failure.code(), String.valueOf(failure.getMessage()));
@@ -162,7 +162,7 @@ final class JobRun implements JobWork.Run {
             // Every later owner would fail in the same way.
             return failed(ErrorCode.LIMIT_EXCEEDED, "The job needs more memory than the process has; raise -Xmx");
         } catch (RuntimeException defect) {
-            context.threads.report(name(), defect);
+            context.threads().report(name(), defect);
             return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);
         } finally {
             if (loader != null) {
@@ -173,7 +173,8 @@ final class JobRun implements JobWork.Run {
     }
 
     private Job.End failed(ErrorCode code, String message) {
-        return new Job.End(context.host.now(), code, message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)));
+        return new Job.End(
+                context.host().now(), code, message.substring(0, Math.min(message.length(), LONGEST_MESSAGE)));
     }
 
     private void abandon() {
