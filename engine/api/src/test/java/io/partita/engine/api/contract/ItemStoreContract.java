@@ -29,6 +29,7 @@ public abstract class ItemStoreContract
                 CapacityContract,
                 TransactionContract,
                 SnapshotContract,
+                DraftContract,
                 StreamContract,
                 BackupContract,
                 TableContract,
