@@ -1,27 +1,38 @@
 package io.partita.planner;
 
+import com.google.common.collect.Sets;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.TransactWriteRequest;
+import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
+import io.partita.planner.execute.access.KindredSchemaStore;
 import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.change.Truncation;
 import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.constraint.ConstrainedWrites;
-import io.partita.planner.execute.write.transaction.CommitFailures;
+import io.partita.planner.execute.write.lock.LockOwner;
+import io.partita.planner.execute.write.transaction.Commit;
+import io.partita.planner.execute.write.transaction.ItemId;
+import io.partita.planner.execute.write.transaction.OwnedTables;
+import io.partita.planner.execute.write.transaction.PartsStore;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
+import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.plan.StagedParts;
 import io.partita.planner.model.session.Execution;
@@ -29,13 +40,17 @@ import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a transaction becomes with its first definition, or when its writes outgrow one commit. The transaction goes on as a buffer in front
- * of a {@link DraftStore}, and its statements are planned by a query layer over that store. For one thread at a time; any thread may close it.
+ * Where a transaction keeps the tables that it creates, redefines, or writes in very many rows. For those the transaction is a buffer in front of a
+ * {@link DraftStore}; its other items wait for the commit as in any transaction. Its statements are planned by a query layer over that store. For one thread at a
+ * time; any thread may close it.
  */
 public final class Draft implements AutoCloseable {
 
@@ -44,9 +59,12 @@ public final class Draft implements AutoCloseable {
     private final TableHolds holds;
     private final DraftStore store;
     private final QueryEngine engine;
+    private final OwnedTables owned = new Ownership();
 
-    /** Why a rollback within the draft has failed, after which it cannot commit. */
+    /** Why it cannot go on: a rollback within it has failed, or it has lost a deadlock. */
     private @Nullable QueryException damage;
+
+    private Execution statement = Execution.of(SessionOptions.DEFAULT);
 
     public Draft(QueryEngine shared, Transaction transaction) {
         this(shared, transaction, shared.holds(transaction::locks));
@@ -57,9 +75,17 @@ public final class Draft implements AutoCloseable {
         this.transaction = transaction;
         this.holds = holds;
         this.store = new DraftStore(shared.transactions().store(), holds, shared.clock());
-        this.engine = shared.over(store, transaction);
-        if (transaction.moveTo(engine.transactions(), this::relieve)) {
-            store.holdReads();
+        this.engine =
+                shared.over(new PartsStore(store, shared.transactions().store(), transaction, owned), transaction);
+        transaction.attach(store, engine.transactions().catalog(), owned);
+        transaction.locks().onDeadlock(this::giveWay);
+    }
+
+    /** The winner of a deadlock may be waiting for one of the tables. */
+    private void giveWay() {
+        if (!holds.tables().isEmpty()) {
+            damage = LockOwner.ended();
+            close();
         }
     }
 
@@ -137,39 +163,148 @@ public final class Draft implements AutoCloseable {
         return store.mark();
     }
 
-    public void restore(DraftStore.Mark mark) {
+    /** Returns to a state of the transaction and its draft, and gives back the tables that were taken since. */
+    public void restore(Savepoint items, DraftStore.Mark mark) {
         try {
-            CallLimit.none().apply(() -> {
-                store.restore(mark);
-                return mark;
-            });
+            if (damage == null) {
+                CallLimit.none().apply(() -> {
+                    store.restore(mark);
+                    Sets.difference(holds.tables(), store.owned()).forEach(transaction::giveBack);
+                    holds.retain(store.owned());
+                    return mark;
+                });
+            }
         } catch (StoreException failure) {
             damage = QueryException.of(failure);
             throw damage;
         } finally {
+            transaction.restore(items);
             transaction.forgetIdleTables();
         }
     }
 
-    /** Comes before each statement that the buffer takes. A write holds its table first, so that it cannot lose a conflict later. */
-    public void admit(Plan plan, Execution execution) {
-        undoing(execution, false, () -> {
-            written(plan).forEach(store::hold);
-            return plan;
-        });
+    /** Comes before each statement. */
+    public void admit(Execution execution) {
+        if (damage != null) {
+            throw damage;
+        }
+        statement = execution;
+        store.serve(execution, false);
     }
 
-    /** Checks write stamps, which must not fill the buffer. */
-    private void relieve() {
-        transaction.flush(commit -> engine.send(commit, SessionOptions.DEFAULT));
+    /** Whether it has nothing to take of the tables that a plan writes. */
+    public boolean owns(Plan plan) {
+        return written(plan).allMatch(table -> transaction.owns(table) || SystemTable.isShared(table));
+    }
+
+    /** Takes the tables that a plan writes. */
+    public void take(Plan plan, Execution execution) {
+        if (!owns(plan)) {
+            undoing(execution, false, () -> {
+                written(plan).forEach(owned::take);
+                return plan;
+            });
+        }
+    }
+
+    /** Does what {@link OwnedTables#relieve} says. */
+    public boolean relieve(Execution execution) {
+        return (transaction.buffered() > 0 || transaction.crowdedTable().isPresent())
+                && undoing(execution, false, owned::relieve);
     }
 
     /** Empties the buffer. */
     public void flush(Execution execution) {
-        undoing(execution, false, () -> {
-            transaction.flush(commit -> engine.send(commit, execution.options()));
-            return transaction;
-        });
+        admit(execution);
+        if (transaction.buffered() > 0) {
+            relieve(execution);
+        } else {
+            flush();
+        }
+    }
+
+    private void flush() {
+        transaction.flush(commit -> engine.send(commit, statement.options()));
+    }
+
+    private final class Ownership implements OwnedTables {
+        @Override
+        public Set<String> names() {
+            return store.owned();
+        }
+
+        @Override
+        public void take(String name) {
+            Set<String> before = names();
+            if (before.contains(name) || SystemTable.isShared(name)) {
+                return;
+            }
+            String table = ownerOf(name);
+            store.hold(table);
+            store.hold(name);
+            guardsOf(table).ifPresent(this::holdUnlessLost);
+            if (TemporarySchema.in(table) == null) {
+                transaction.catchUp(before);
+            }
+            flush();
+        }
+
+        private void holdUnlessLost(String guards) {
+            try {
+                store.hold(guards);
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
+                    throw failure;
+                }
+            }
+        }
+
+        private Optional<String> guardsOf(String table) {
+            return Optional.ofNullable(engine.catalog()
+                            .of(store.describeTable(table))
+                            .rules()
+                            .guards())
+                    .map(TableRules.GuardTable::name);
+        }
+
+        /** The table whose guards have this name, or else the name itself. */
+        private String ownerOf(String name) {
+            return !GuardOwners.isGuardTable(name)
+                    ? name
+                    : Stream.concat(
+                                    Stream.of(GuardOwners.namesake(name)),
+                                    Stream.of(store).flatMap(all -> all.listTables().stream()))
+                            .filter(table -> hasGuards(table, name))
+                            .findFirst()
+                            .orElse(name);
+        }
+
+        private boolean hasGuards(String table, String guards) {
+            try {
+                return guardsOf(table).equals(Optional.of(guards));
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND && failure.code() != ErrorCode.ACCESS_DENIED) {
+                    throw failure;
+                }
+                return false;
+            }
+        }
+
+        @Override
+        public boolean mayTake(String name) {
+            String table = ownerOf(name);
+            return !SystemTable.isShared(table)
+                    && !GuardOwners.isGuardTable(table)
+                    && Draft.mayTake(shared, Stream.of(table));
+        }
+
+        @Override
+        public boolean relieve() {
+            int before = transaction.size();
+            flush();
+            transaction.crowdedTable().filter(this::mayTake).ifPresent(this::take);
+            return transaction.size() < before;
+        }
     }
 
     /** Executes a definition or a large write straight in the draft. One that fails leaves nothing behind. */
@@ -178,10 +313,11 @@ public final class Draft implements AutoCloseable {
         flush(execution);
         query.enter(transaction, execution);
         Execution inner = execution.inDraft();
-        Savepoint before = transaction.save();
-        transaction.beginParts(query.source().text(), execution.options());
+
         try {
             return undoing(inner, written(query.lastPlan()).findAny().isPresent(), () -> {
+                written(query.lastPlan()).forEach(owned::take);
+                transaction.beginParts(query.source().text(), execution);
                 PreparedQuery own = query.in(engine);
                 Outcome outcome = own.execute(parameters, inner);
                 if (own.lastPlan() instanceof Plan.Defining definition) {
@@ -190,10 +326,8 @@ public final class Draft implements AutoCloseable {
                 transaction.checkParts();
                 return outcome;
             });
-        } catch (QueryException failure) {
-            transaction.restore(before);
-            throw failure;
         } finally {
+            transaction.endParts();
             inner.warnings().forEach(execution::warn);
         }
     }
@@ -203,18 +337,19 @@ public final class Draft implements AutoCloseable {
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         PreparedQuery own = query.in(engine);
         if (!(own.plan() instanceof Plan.Writing writing)
+                || !transaction.owns(writing.write().table().name())
                 || !writing.write().failsOnDuplicates()
                 || ConstrainedWrites.areNeeded(writing.write())) {
             return null;
         }
-        admit(writing, execution);
+
         flush(execution);
         own.enter(transaction, execution);
         Execution inner = execution.inDraft();
         DraftStore.Mark before = mark();
         List<BatchResult> results = undoing(inner, false, () -> own.executeEach(parameters, inner));
         if (results.stream().anyMatch(BatchResult.Failed.class::isInstance)) {
-            restore(before);
+            restore(transaction.save(), before);
             execution.blocks().rewind();
             return null;
         }
@@ -236,8 +371,7 @@ public final class Draft implements AutoCloseable {
             store.setRehearsing(false);
             execution.forgetBlocks();
         }
-        transaction.restore(checks);
-        restore(before);
+        restore(checks, before);
     }
 
     private static void refuseFinal(Plan plan, SessionOptions options) {
@@ -263,10 +397,9 @@ public final class Draft implements AutoCloseable {
     }
 
     private <T> T undoing(Execution execution, boolean writesWhileReading, Supplier<T> work) {
-        if (damage != null) {
-            throw damage;
-        }
+        admit(execution);
         store.serve(execution, writesWhileReading);
+        Savepoint items = transaction.save();
         DraftStore.Mark before = store.mark();
         boolean isDone = false;
         try {
@@ -277,7 +410,7 @@ public final class Draft implements AutoCloseable {
             throw QueryException.of(failure);
         } finally {
             if (!isDone) {
-                restore(before);
+                restore(items, before);
             }
         }
     }
@@ -286,38 +419,50 @@ public final class Draft implements AutoCloseable {
     public void commit(RequestToken token, SessionOptions options) {
         Execution execution = CallLimit.current() instanceof Execution current ? current : Execution.of(options);
         try {
-            store.serve(execution, false);
+            admit(execution);
             transaction.checkDeferred();
-            flush(execution);
+            flush();
+            Commit commit = transaction.decision(token, isPrivate());
+            List<WriteRequest> definitions = store.definitionItems();
             new DraftCommit(holds, store, execution)
-                    .run(verdict -> decide(transaction.decision(
-                            Stream.concat(verdict.stream(), store.definitionItems().stream())
-                                    .toList(),
-                            token)));
+                    .run(verdict -> decide(commit, options, request -> {
+                        List<WriteRequest> writes = Stream.of(request.writes(), verdict, definitions)
+                                .flatMap(List::stream)
+                                .toList();
+                        return writes.isEmpty() ? null : new TransactWriteRequest(writes, token, request.reads());
+                    }));
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
         } finally {
             close();
             shared.catalog().invalidateAll();
         }
     }
 
-    private void decide(TransactWriteRequest request) {
-        try {
-            if (!request.writes().isEmpty()) {
-                shared.transactions().store().commit(request);
-            }
-            transaction.locks().items().committed();
-        } catch (StoreException failure) {
-            if (CommitFailures.isUnknown(failure)) {
-                throw CommitFailures.unknown(failure);
-            }
-            throw failure.code() != ErrorCode.TRANSACTION_CANCELED
-                    ? QueryException.of(failure)
-                    : QueryException.of(
-                            QueryErrorCode.TRANSACTION_CONFLICT,
-                            "another client has changed a view, a type or a sequence of the transaction, or has taken its locks"
-                                    + CommitFailures.AGAIN,
-                            failure);
-        }
+    /** Whether it has changed only temporary tables and their sequences. */
+    private boolean isPrivate() {
+        return Stream.concat(
+                        store.owned().stream(),
+                        store.definitionItems().stream()
+                                .map(write -> ScalarText.of(ItemId.of(
+                                                SystemTable.named(write.table())
+                                                        .definition()
+                                                        .key(),
+                                                write)
+                                        .key()
+                                        .partition())))
+                .allMatch(name -> TemporarySchema.in(name) != null);
+    }
+
+    /** Either catalog may be the one that knows the schema for which a write was planned. */
+    private void decide(
+            Commit commit,
+            SessionOptions options,
+            Function<TransactWriteRequest, @Nullable TransactWriteRequest> withDraft) {
+        shared.send(
+                commit,
+                options,
+                (all, pause) -> commit.decide(new KindredSchemaStore(all, engine.catalog(), true), withDraft, pause));
     }
 
     /** Ends the transaction. The tables are free before its locks are, so that the next writer need not wait again. */

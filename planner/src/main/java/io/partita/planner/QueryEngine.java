@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -64,6 +65,9 @@ public final class QueryEngine implements AutoCloseable {
     private final Workers.Pause pause;
     private final Runnable stopWorkers;
     private final Workers workers;
+
+    /** The query layer of all clients, if this one is that of a draft. */
+    private volatile @Nullable QueryEngine shared;
 
     /** The query layer over a store, with the system's clock and workers of its own. */
     public QueryEngine(ItemStore store) {
@@ -175,8 +179,13 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Sends what a transaction has come down to, as {@link Commit#send} says. */
     public void send(Commit commit, SessionOptions options) {
+        send(commit, options, commit::send);
+    }
+
+    /** @param sending is given the store, and the pause before another attempt */
+    void send(Commit commit, SessionOptions options, BiConsumer<ItemStore, BooleanSupplier> sending) {
         try {
-            commit.send(
+            sending.accept(
                     PatientStore.forCommit(forCommit(), pause, options),
                     new Contention(pause, Execution.of(options))::pause);
         } catch (QueryException failure) {
@@ -242,7 +251,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** A query layer with the same workers over the store of a draft. It needs no closing. */
     QueryEngine over(ItemStore other, Transaction ofDraft) {
-        return new QueryEngine(
+        QueryEngine own = new QueryEngine(
                 other,
                 null,
                 databases,
@@ -252,6 +261,8 @@ public final class QueryEngine implements AutoCloseable {
                 (delay, task) -> {},
                 () -> {},
                 ofDraft);
+        own.shared = this;
+        return own;
     }
 
     StatementCompiler compiler() {
@@ -296,7 +307,10 @@ public final class QueryEngine implements AutoCloseable {
 
         @Override
         public void settle(String table, TableIntent intent, SessionOptions options) {
-            executor.settle(table, intent, options);
+            // Ending the change of another client is no part of a draft.
+            QueryEngine ofAll = shared;
+            (ofAll == null || transactions.outer().owns(table) ? executor : ofAll.executor)
+                    .settle(table, intent, options);
         }
 
         @Override

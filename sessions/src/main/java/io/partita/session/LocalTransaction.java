@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /** A transaction in this process, with its savepoints. */
 public final class LocalTransaction implements SessionTransaction {
 
-    /** In front of a draft, a transaction keeps no more items than this from one statement to the next. */
+    /** In front of a draft, a transaction keeps no more items of its tables than this from one statement to the next. */
     private static final int BUFFERED_ITEMS = 2_000;
 
     private final QueryEngine engine;
@@ -61,13 +61,19 @@ public final class LocalTransaction implements SessionTransaction {
             } catch (QueryException failure) {
                 if (!callsForDraft(engine, query, failure, execution)) {
                     throw failure;
-                } else if (transaction.size() <= BUFFERED_ITEMS) {
+                } else if (!makeRoom(query, execution)) {
                     return executeLarge(query, parameters, execution);
                 }
                 execution.blocks().rewind();
-                draft().flush(execution);
             }
         }
+    }
+
+    /** Moves items into the draft after a write has proved too large. Returns whether so many have gone that the write may fit now. */
+    private boolean makeRoom(PreparedQuery query, Execution execution) {
+        int before = transaction.size();
+        return draft().relieve(execution)
+                && (before - transaction.size() > BUFFERED_ITEMS || !draft().owns(query.lastPlan()));
     }
 
     private Outcome rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
@@ -91,7 +97,7 @@ public final class LocalTransaction implements SessionTransaction {
     /** Executes a write again that has proved too large for one commit. */
     Outcome executeLarge(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         execution.blocks().rewind();
-        draft().admit(query.lastPlan(), execution);
+
         return draft().execute(query, parameters, execution);
     }
 
@@ -119,12 +125,11 @@ public final class LocalTransaction implements SessionTransaction {
         }
         if (known == null) {
             return query.in(engine);
-        } else if (transaction.size() > BUFFERED_ITEMS) {
+        } else if (transaction.buffered() > BUFFERED_ITEMS) {
             known.flush(execution);
         }
-        PreparedQuery own = query.in(known.engine());
-        known.admit(own.plan(), execution);
-        return own;
+        known.admit(execution);
+        return query.in(known.engine());
     }
 
     @Override
@@ -162,11 +167,13 @@ public final class LocalTransaction implements SessionTransaction {
                 return results;
             }
             transaction.restore(before);
-            if (transaction.size() == 0) {
-                return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
+            if (!draft().relieve(execution)) {
+                if (draft().owns(query.lastPlan())) {
+                    return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
+                }
+                draft().take(query.lastPlan(), execution);
             }
             execution.blocks().rewind();
-            draft().flush(execution);
         }
     }
 
@@ -201,9 +208,11 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void restore(int position) {
-        transaction.restore(savepoints.get(position).items());
-        if (draft != null) {
-            draft.restore(savepoints.get(position).draft());
+        Saved saved = savepoints.get(position);
+        if (draft == null) {
+            transaction.restore(saved.items());
+        } else {
+            draft.restore(saved.items(), saved.draft());
         }
     }
 

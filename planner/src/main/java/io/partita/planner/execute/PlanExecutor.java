@@ -118,7 +118,9 @@ public final class PlanExecutor {
             @Nullable ItemStore cached) {
         this.cached = cached;
         this.definitions = definitions;
-        this.store = transactions.store();
+        this.store = transactions.outer() == null
+                ? transactions.store()
+                : transactions.outer().forQueries(transactions.store());
         this.catalog = catalog;
         this.latest = catalog::latest;
         this.doubts = catalog.statistics()::doubt;
@@ -194,7 +196,8 @@ public final class PlanExecutor {
                 advise(defining, execution);
                 return new Outcome.Done();
             }
-            ReadContext context = context(store, arguments, execution, true);
+            ReadContext context =
+                    context(execution.isInDraft() ? transactions.store() : store, arguments, execution, true);
             List<QueriedItems> copied = new ArrayList<>();
             new DefinitionExecutor(catalog, clock, context, transactions::newLocks, definitions, filling -> {
                         QueriedItems items = new QueriedItems(
@@ -456,20 +459,24 @@ public final class PlanExecutor {
         boolean hasSnapshots = options.transactions().hasSnapshots(capabilities);
         boolean isNeeded =
                 hasSnapshots && ReadState.isNeeded(capabilities, accesses.all(), options, context.isOfWrite());
-        if (transaction != null && transaction.readsEarlierState(isNeeded)) {
+        Transaction reader = transaction == null ? transactions.outer() : transaction;
+        if (reader != null && reader.readsEarlierState(isNeeded)) {
             for (TableAccess access : accesses.all()) {
-                access.path()
-                        .targets()
-                        .forEach(target -> transaction.checkColumns(target, catalog, context.execution()));
+                access.path().targets().forEach(target -> reader.checkColumns(target, catalog, context.execution()));
             }
         }
         if (!hasSnapshots) {
             return ReadState.CURRENT;
         }
 
-        ReadState shared = transaction == null ? null : transaction.sharedState(isNeeded);
+        ReadState shared = reader == null ? null : reader.sharedState(isNeeded);
         if (shared != null) {
-            return shared;
+            // The snapshot of the transaction lacks the rows of its draft.
+            return transactions.outer() != null
+                            && accesses.indexes().keySet().stream().anyMatch(reader::owns)
+                    ? ReadState.ofStatement(transactions.store(), accesses, options.transactions())
+                            .keeping(shared)
+                    : shared;
         }
         return isNeeded
                 ? ReadState.ofStatement(transactions.store(), accesses, options.transactions())
@@ -484,8 +491,9 @@ public final class PlanExecutor {
                     plan.query(),
                     context(arguments, execution, true),
                     in -> new LimitedRows(QueryOpener.open(plan.query(), demand, catalog, in), 0, demand.items()));
-            return new LockedRows(plan, query, transaction, transactions.store(), context(arguments, execution, true))
-                    .open();
+            return new LockedRows(plan, query, transaction, context(arguments, execution, true)).open();
+        } else if (transactions.outer() != null) {
+            return in(transactions.outer(), store).lock(plan, arguments, execution);
         }
 
         Transaction own = transactions.begin(Isolation.READ_COMMITTED);
@@ -554,7 +562,11 @@ public final class PlanExecutor {
         if (ConstrainedWrites.areNeeded(plan.write())) {
             ConstrainedWrites constrained = constrained(plan.write(), arguments, execution);
             outcome = transaction == null
-                    ? constrained.alone(transactions.withoutTransaction(transactions.store(), execution), statement)
+                    ? constrained.alone(
+                            execution.isInDraft()
+                                    ? store
+                                    : transactions.withoutTransaction(transactions.store(), execution),
+                            statement)
                     : constrained.inTransaction(transaction, store, statement, ending);
         } else if (needsTransaction(plan.write(), execution)) {
             outcome = atomic(execution).execute(plan.write(), null, statement);

@@ -42,6 +42,9 @@ public final class ReadState implements AutoCloseable {
     /** Whether a request with a state of its own would only repeat the attempts of the run. */
     private volatile boolean hasTriedIndexes;
 
+    /** The state of the transaction, which stays open as long as this one. */
+    private volatile @Nullable ReadState companion;
+
     private record Trial(ItemStore store, PlanAccesses accesses) {}
 
     private enum Use {
@@ -92,6 +95,15 @@ public final class ReadState implements AutoCloseable {
                 accesses.isSingle() ? Use.AFTER_ONE_REQUEST : Use.ALWAYS,
                 null,
                 isOptimistic ? new Trial(store, accesses) : null);
+    }
+
+    /** Returns this state, which then also ends the use of the snapshot of a transaction. */
+    public ReadState keeping(ReadState other) {
+        if (snapshot == null) {
+            return new ReadState(other.snapshot, Use.NEVER);
+        }
+        companion = other;
+        return this;
     }
 
     /** Returns a state of the same tables that includes the commits so far. The caller closes it. */
@@ -153,6 +165,10 @@ public final class ReadState implements AutoCloseable {
     public void close() {
         if (snapshot != null && isClosed.compareAndSet(false, true)) {
             snapshot.release();
+            ReadState other = companion;
+            if (other != null) {
+                other.close();
+            }
         }
     }
 }

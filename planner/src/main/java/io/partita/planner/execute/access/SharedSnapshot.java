@@ -6,6 +6,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public final class SharedSnapshot {
     private volatile @Nullable Snapshot snapshot;
     private volatile boolean isRefused;
     private int users = 1;
+
+    /** The snapshot before {@link #advance}, which a request under way may still name. */
+    private @Nullable Snapshot former;
 
     /** A snapshot with one user. */
     public SharedSnapshot(ItemStore store, Supplier<SnapshotRequest> request) {
@@ -83,6 +87,30 @@ public final class SharedSnapshot {
         return isRefused;
     }
 
+    /** Lets all users go on in the current state, unless the check of that state throws. */
+    public void advance(Consumer<Snapshot> check) {
+        Snapshot spare = store.openSnapshot(request.get());
+        try {
+            check.accept(spare);
+            spare = replace(spare);
+        } finally {
+            if (spare != null) {
+                store.release(spare);
+            }
+        }
+    }
+
+    /** Returns the snapshot that has to be released. */
+    private synchronized @Nullable Snapshot replace(Snapshot next) {
+        if (users == 0) {
+            return next;
+        }
+        Snapshot oldest = former;
+        former = snapshot;
+        snapshot = next;
+        return oldest;
+    }
+
     SharedSnapshot another() {
         return new SharedSnapshot(store, request);
     }
@@ -98,6 +126,9 @@ public final class SharedSnapshot {
         Snapshot open = snapshot;
         if (--users == 0 && open != null) {
             store.release(open);
+            if (former != null) {
+                store.release(former);
+            }
         }
     }
 }

@@ -91,6 +91,11 @@ public enum SystemTable {
         return BY_NAME.containsKey(table);
     }
 
+    /** Whether a table is one of Partita's own that no draft can hold. */
+    public static boolean isShared(String table) {
+        return contains(table) && !table.equals(MIGRATION_LOCKS.tableName());
+    }
+
     /** Whether a table is a system table or holds guards, under any prefix. */
     public static boolean holdsDriverState(String table) {
         return table.contains(GUARDS) || BY_NAME.keySet().stream().anyMatch(table::endsWith);

@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema.change;
 
+import com.google.common.collect.Sets;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.error.ErrorCode;
@@ -29,8 +30,8 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -96,16 +97,14 @@ public final class TableHolds implements AutoCloseable {
         new Settling(context(execution)).idle(GuardOwners.original(table), TableIntent.DEFINE);
     }
 
-    /** Takes a table, unless it has done so. Returns the table as it was just before. */
+    /** Takes a table after the transactions that have locked or written its rows have ended. Returns the table as it was just before. */
     public TableDescription take(String name, Execution execution) {
         if (locks == null) {
             return transactions.store().describeTable(name);
         }
         requireOwner(name);
         Settling settling = new Settling(context(execution));
-        locks.get()
-                .lockTable(
-                        new Lock(name, null, LockMode.SHARE_ROW_EXCLUSIVE), new Contention(workers.pause(), execution));
+        locks.get().lockTable(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
         return SchemaAttempts.repeat(() -> {
             SqlTable table = settling.idle(name, TableIntent.DEFINE);
             if (table == null) {
@@ -115,6 +114,10 @@ public final class TableHolds implements AutoCloseable {
                         QueryErrorCode.NOT_SUPPORTED,
                         "a transaction cannot hold the global table \"" + name
                                 + "\" against its other regions; run the statement by itself and on fewer rows");
+            }
+            if (table.rules().guards() != null) {
+                // A transaction that has deleted a parent has written these guards.
+                locks.get().lockIfAllowed(new Lock(table.rules().guards().name(), null, LockMode.EXCLUSIVE), execution);
             }
             return locked(() -> hold(table));
         });
@@ -180,14 +183,11 @@ public final class TableHolds implements AutoCloseable {
     }
 
     private void renew() {
-        forEachQuietly(ChangeLease::keep);
-    }
 
-    private void forEachQuietly(Consumer<ChangeLease> action) {
         locked(() -> {
             for (ChangeLease lease : leases.values()) {
                 try {
-                    action.accept(lease);
+                    lease.keep();
                 } catch (StoreException | QueryException lostOrUnreachable) {
                     // The lease expires, and a commit finds that out.
                 }
@@ -206,17 +206,30 @@ public final class TableHolds implements AutoCloseable {
         }
     }
 
+    public Set<String> tables() {
+        return locked(() -> Set.copyOf(leases.keySet()));
+    }
+
+    /** Gives all other tables back than these. */
+    public void retain(Set<String> tables) {
+        locked(() -> {
+            for (String name : Sets.difference(leases.keySet(), tables).immutableCopy()) {
+                try (ChangeLease lease = leases.remove(name)) {
+                    lease.end(lease.steps().schema(), false);
+                } catch (StoreException | QueryException lostOrUnreachable) {
+                    // The lease expires.
+                }
+            }
+            return leases;
+        });
+    }
+
     @Override
     public void close() {
         locked(() -> {
             isClosed = true;
             transactions.locks().forget(renewal);
-            forEachQuietly(lease -> {
-                try (lease) {
-                    lease.end(lease.steps().schema(), false);
-                }
-            });
-            leases.clear();
+            retain(Set.of());
             return leases;
         });
     }

@@ -46,7 +46,6 @@ final class DraftReads {
     private final Set<Object> loaded = new HashSet<>();
 
     private volatile boolean isWriting;
-    private volatile boolean holdsReads;
 
     /**
      * The state that a statement reads.
@@ -73,15 +72,8 @@ final class DraftReads {
         isWriting = writes;
     }
 
-    /** Makes the draft hold each table that it reads, so that it is serializable. */
-    void holdReads() {
-        holdsReads = true;
-    }
-
     private @Nullable Slot find(String table) {
-        return holdsReads && !DraftTables.isShared(table)
-                ? locked(() -> tables.take(table))
-                : tables.state().find(table);
+        return tables.state().find(table);
     }
 
     <T> T locked(Supplier<T> action) {

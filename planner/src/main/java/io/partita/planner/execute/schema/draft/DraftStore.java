@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema.draft;
 
+import com.google.common.collect.Sets;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.DatabaseSettings;
@@ -64,6 +65,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,9 +123,10 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
         isRehearsing = rehearsing;
     }
 
-    /** Makes it hold each table that it reads from now on. */
-    public void holdReads() {
-        reads.holdReads();
+    /** The present and former names of the tables that it has created or held. The set is immutable. */
+    public Set<String> owned() {
+        DraftState state = tables.state();
+        return Sets.union(state.tables().keySet(), state.taken());
     }
 
     /** Keeps the other writers from a table. */

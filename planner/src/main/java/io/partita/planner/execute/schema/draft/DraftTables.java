@@ -26,8 +26,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -39,9 +37,6 @@ final class DraftTables {
 
     private final TableHolds holds;
     private final InstantSource clock;
-
-    /** A savepoint gives no table back, and the draft's own lease must not show to its statements. */
-    private final Map<String, TableDescription> held = new ConcurrentHashMap<>();
 
     private final AtomicLong version = new AtomicLong();
     private volatile DraftState state = DraftState.EMPTY;
@@ -86,7 +81,7 @@ final class DraftTables {
 
     /** Whether a table is one of the driver's own, which no draft can hold. */
     static boolean isShared(String table) {
-        return SystemTable.contains(table) && !table.equals(SystemTable.MIGRATION_LOCKS.tableName());
+        return SystemTable.isShared(table);
     }
 
     /** No description has a fence, because the store checks none of the draft's writes. */
@@ -95,7 +90,7 @@ final class DraftTables {
         if (slot != null) {
             return slot.description();
         }
-        TableDescription table = held.containsKey(name) ? held.get(name) : base.describeTable(name);
+        TableDescription table = base.describeTable(name);
         if (table.definition().schema().isInCommit()) {
             holds.awaitCommit(name, execution);
             return describe(name);
@@ -123,11 +118,9 @@ final class DraftTables {
             return slot;
         } else if (isShared(name)) {
             throw refusal("a change of " + name);
-        } else if (!held.containsKey(name)) {
-            TableDescription known = describe(name);
-            held.put(name, GuardOwners.isGuardTable(name) ? known : holds.take(name, execution));
         }
-        TableDescription found = held.get(name);
+        TableDescription known = describe(name);
+        TableDescription found = GuardOwners.isGuardTable(name) ? known : holds.take(name, execution);
         DraftedTable table = DraftedTable.of(name, found.definition());
         return put(new Slot(
                 table, found.created(), found.schemaStatus().version(), found.size(), TimeToLive.NONE, rowsOf(table)));

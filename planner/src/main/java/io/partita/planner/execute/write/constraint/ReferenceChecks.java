@@ -60,6 +60,7 @@ record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
             Reference reference, Item parent, List<@Nullable AttributeValue> values, Predicate<PrimaryKey> visitor) {
         SqlTable child = reference.child();
         ItemId stamp = Guards.of(child).guard(reference.key(), values);
+        items.announce(stamp.table());
         items.depend(stamp, Guards.IDENTITY);
         if (reference.key().hasLinks()) {
             items.forEach(stamp.table(), Guards.KEY, Guards.links(stamp), link -> visitor.test(Guards.row(link)));
@@ -124,6 +125,7 @@ record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
             return;
         }
         SqlTable table = reference.parent();
+        items.announce(table.name());
         Item parent = items.findLocked(
                 reader -> reference.findParent(found.row(), reader, arguments),
                 row -> row == null
@@ -134,11 +136,13 @@ record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
             throw ConstraintErrors.orphan(reference, found.row());
         }
 
-        items.require(
-                new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
-                reference.unchanged(parent),
-                table.guard(WriteOptions.DEFAULT).schemaVersion(),
-                () -> ConstraintErrors.orphan(reference, found.row()));
+        if (!items.keepsParentsOf(child.name())) {
+            items.require(
+                    new ItemId(table.name(), KeyValues.of(table.definition().key(), parent)),
+                    reference.unchanged(parent),
+                    table.guard(WriteOptions.DEFAULT).schemaVersion(),
+                    () -> ConstraintErrors.orphan(reference, found.row()));
+        }
         stamp(reference, values);
     }
 

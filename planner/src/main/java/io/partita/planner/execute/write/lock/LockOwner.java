@@ -243,7 +243,7 @@ public final class LockOwner {
         return true;
     }
 
-    static QueryException ended() {
+    public static QueryException ended() {
         return lost("the transaction has ended, or has given up its locks");
     }
 

@@ -17,6 +17,7 @@ import io.partita.planner.model.session.SessionObserver;
 import io.partita.planner.model.session.SessionOptions;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +57,14 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     private final Set<Lock> recorded = ConcurrentHashMap.newKeySet();
     private final Set<Lock> ofTables = ConcurrentHashMap.newKeySet();
 
+    /** The locks of tables that the store does not offer to this user. */
+    private final Set<Lock> refused = new HashSet<>();
+
     /** The kept locks, by their rows in the mode FOR_UPDATE. */
     private final Map<Lock, Set<Lock>> kept = new ConcurrentHashMap<>();
 
     private volatile SessionObserver session = SessionObserver.NONE;
+    private volatile Runnable beforeGivingWay = () -> {};
     private volatile boolean hasQueues = true;
     private volatile boolean hasKeptLocks = true;
 
@@ -375,6 +380,31 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         }
     }
 
+    /**
+     * Takes a lock of a table as {@link #lockIfOffered} does. The lock of a writer stands for ROW_SHARE.
+     *
+     * @throws QueryException LOCK_NOT_AVAILABLE, or DEADLOCK
+     */
+    public void lockIfAllowed(Lock table, Execution execution) {
+        if (undoable.contains(table)
+                || refused.contains(table)
+                || (table.mode() == LockMode.ROW_SHARE
+                        && undoable.contains(new Lock(table.table(), null, LockMode.ROW_EXCLUSIVE)))) {
+            return;
+        }
+        Contention waiting = new Contention(pause, execution);
+        if (!execution.apply(() -> lockIfOffered(List.of(table), waiting))) {
+            throw unavailable(table, waiting);
+        } else if (!undoable.contains(table)) {
+            refused.add(table);
+        }
+    }
+
+    /** Names what has to end together with the locks if the transaction loses a deadlock. */
+    public void onDeadlock(Runnable action) {
+        beforeGivingWay = action;
+    }
+
     /** Executes LOCK TABLE for one table. */
     public void lockTable(Lock lock, Contention waiting) {
         Obstacle obstacle = enqueue(List.of(lock), waiting, this::note, awaited -> {});
@@ -471,6 +501,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     }
 
     private QueryException giveWay() {
+        beforeGivingWay.run();
         close();
         return LockOwner.deadlock();
     }

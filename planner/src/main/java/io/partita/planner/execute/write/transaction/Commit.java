@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +52,10 @@ public final class Commit {
             UsedTables used,
             @Nullable TransactionLocks locks,
             @Nullable TransactionSnapshot snapshot,
+            @Nullable RangeReads reads,
             @Nullable String token,
             Capabilities capabilities) {
-        RangeReads reads = snapshot == null ? null : snapshot.reads();
+
         boolean isRequired = false;
         boolean isUnchanged = true;
         for (TrackedItem item : items) {
@@ -158,13 +160,10 @@ public final class Commit {
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED && lesser != null) {
                 return lesser.get().send(store, pause);
-            } else if (isOfRanges(request, failure)) {
-                throw QueryException.of(
-                        QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure);
             }
             // Reads leave nothing unknown.
             boolean isReadFailure = validation != null && failure.reasons().isEmpty();
-            throw isReadFailure ? QueryException.of(failure) : failures.of(failure);
+            throw isReadFailure ? QueryException.of(failure) : explain(failure);
         } finally {
             if (locks != null) {
                 locks.close();
@@ -173,6 +172,51 @@ public final class Commit {
                 snapshot.release();
             }
         }
+    }
+
+    /**
+     * Commits it together with a draft. The locks and the snapshot stay until the transaction is discarded.
+     *
+     * @param withDraft adds the draft's part to the request; further writes come last. It returns null if nothing is to be sent
+     * @throws QueryException as {@link #send}
+     */
+    public void decide(
+            ItemStore store,
+            Function<TransactWriteRequest, @Nullable TransactWriteRequest> withDraft,
+            BooleanSupplier pause) {
+        try {
+            TransactWriteRequest whole = withDraft.apply(request);
+            if (whole != null) {
+                commit(store, whole, pause);
+            }
+            Objects.requireNonNull(locks).items().committed();
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.ACCESS_DENIED && lesser != null) {
+                lesser.get().decide(store, withDraft, pause);
+            } else if (failure.reasons().stream()
+                    .skip(request.writes().size())
+                    .anyMatch(reason -> reason.failure() != null)) {
+                throw QueryException.of(
+                        QueryErrorCode.TRANSACTION_CONFLICT,
+                        "another client has changed a view, a type or a sequence of the transaction, or has taken its locks"
+                                + CommitFailures.AGAIN,
+                        failure);
+            } else {
+                throw tables.isEmpty()
+                                && failure.reasons().isEmpty()
+                                && request.reads() == null
+                                && !CommitFailures.isUnknown(failure)
+                        ? QueryException.of(failure)
+                        : explain(failure);
+            }
+        }
+    }
+
+    private QueryException explain(StoreException failure) {
+        return isOfRanges(request, failure)
+                ? QueryException.of(
+                        QueryErrorCode.TRANSACTION_CONFLICT, failure.getMessage() + CommitFailures.AGAIN, failure)
+                : failures.of(failure);
     }
 
     /** Whether the store has refused it for its ranges. It checks them only after it has found the token unused. */

@@ -44,8 +44,8 @@ public final class CurrentItems {
     CurrentItems(ItemStore store, Transaction transaction, StatementOrigin origin) {
         this.store = store;
         this.transaction = transaction;
-        this.writes = new StatementWrites(store, transaction, origin, false);
-        this.stored = new StoredItems(store, transaction.snapshotOfKeys());
+        this.writes = new StatementWrites(transaction, origin, false);
+        this.stored = transaction.stored();
     }
 
     /** Takes locks if the session says so, and returns whether one is new. Its item is then read again. */
@@ -62,6 +62,16 @@ public final class CurrentItems {
         if (transaction.locksWrites()) {
             lock(Stream.of(id.lock(mode)));
         }
+    }
+
+    /** Makes a draft wait for the transaction before it takes a table on which a foreign key depends. */
+    public void announce(String table) {
+        transaction.announceCheck(table);
+    }
+
+    /** Whether the parents of a table's new rows stay without a check at the commit. {@link PartsStore} says why. */
+    public boolean keepsParentsOf(String child) {
+        return transaction.owns(child);
     }
 
     /**

@@ -65,20 +65,13 @@ public final class LockedRows {
 
     private record LockedRow(List<@Nullable AttributeValue> values, List<ItemId> items) {}
 
-    /**
-     * @param query opens the rows of the plan's query
-     * @param store the store below the transaction
-     */
+    /** @param query opens the rows of the plan's query */
     public LockedRows(
-            Plan.Locking plan,
-            Function<Demand, RowCursor> query,
-            Transaction transaction,
-            ItemStore store,
-            ReadContext context) {
+            Plan.Locking plan, Function<Demand, RowCursor> query, Transaction transaction, ReadContext context) {
         this.plan = plan;
         this.query = query;
         this.transaction = transaction;
-        this.store = store;
+        this.store = transaction.store();
         this.context = context;
         Execution execution = context.execution();
         Duration patience = plan.skipsLocked()
@@ -148,7 +141,8 @@ public final class LockedRows {
                     .limit(most)
                     .flatMap(row -> row.items().stream())
                     .distinct()
-                    .filter(id -> !transaction.locks().hasRecorded(id.lock(plan.mode())))
+                    .filter(id -> !transaction.owns(id.table())
+                            && !transaction.locks().hasRecorded(id.lock(plan.mode())))
                     .count());
         }
         long gained = 0;
@@ -168,6 +162,10 @@ public final class LockedRows {
         }
         Execution execution = context.execution();
         execution.checkRunning();
+        if (transaction.owns(id.table())) {
+            locked.put(id, Optional.empty());
+            return true;
+        }
         TransactionLocks owner = transaction.locks();
         boolean isNew = !owner.hasRecorded(id.lock(plan.mode()));
         transaction.requireRoomForLocks(isNew ? 1 : 0);

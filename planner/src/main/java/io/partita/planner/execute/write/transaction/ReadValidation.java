@@ -10,7 +10,6 @@ import io.partita.engine.api.request.TransactWriteRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +45,9 @@ record ReadValidation(List<TrackedItem> items) {
     /** One of the items that a snapshot has in another state than it was read in, or null. */
     @Nullable
     ItemId changedIn(StoredItems snapshot, UsedTables tables) {
-        items.stream()
-                .map(TrackedItem::id)
-                .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
-                .forEach((table, keys) ->
-                        snapshot.fetch(table, tables.used(table).key(), keys));
+        snapshot.fetch(
+                items.stream().map(TrackedItem::id).toList(),
+                table -> tables.used(table).key());
         return items.stream()
                 .filter(item -> !Objects.equals(item.before(), snapshot.take(item.id())))
                 .map(TrackedItem::id)

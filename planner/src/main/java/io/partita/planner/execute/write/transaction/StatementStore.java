@@ -42,6 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +58,14 @@ final class StatementStore implements UndoingStore {
     private final Savepoint begin;
     private final TrackedItems before;
     private final StatementWrites writes;
+
+    /** The tables that the draft owned when the statement began. */
+    private final Set<String> owned;
+
     private final AtomicBoolean hasRead = new AtomicBoolean();
+
+    /** A cursor goes on with these definitions after the transaction has altered or dropped their tables. */
+    private final Map<String, TableDefinition> definitions = new ConcurrentHashMap<>();
 
     /** The pages of one read need the same entries, which are then found once. */
     private volatile @Nullable RangeRead lastRead;
@@ -71,10 +80,20 @@ final class StatementStore implements UndoingStore {
         this.begin = begin;
         this.before = begin.items();
         this.writes = writes;
+        this.owned = transaction.owned();
     }
 
     StatementWrites writes() {
         return writes;
+    }
+
+    private TableDefinition planned(String table) {
+        TableDefinition known = definitions.get(table);
+        if (known == null || !transaction.owns(table)) {
+            known = transaction.tables().current(table);
+            definitions.put(table, known);
+        }
+        return known;
     }
 
     private void beforeRead() {
@@ -93,19 +112,32 @@ final class StatementStore implements UndoingStore {
             return handle(request.table(), request.snapshot())
                     .get(request.key(), request.projection(), request.consistent());
         }
-        StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
+        StoredItems stored = transaction.stored();
         Item item = kept(id, SeenAttributes.of(null, request.projection()), stored);
         return new GetResponse(item == null ? null : request.projection().apply(item), stored.takeConsumed());
     }
 
     /** Opens a table below the transaction. A cursor that outlasts a SERIALIZABLE transaction stays in its snapshot. */
     private TableHandle handle(String table, @Nullable Snapshot asked) {
-        return TableHandle.open(store, table, asked == null ? transaction.snapshotOfKeys() : asked);
+        Snapshot state = isChecked(table) ? transaction.snapshotOfKeys() : null;
+        return state == null
+                ? TableHandle.open(below(asked), table, asked)
+                : TableHandle.open(transaction.shared(), table, state);
+    }
+
+    /** Whether the reads of a table are those of a SERIALIZABLE transaction. */
+    private boolean isChecked(String table) {
+        return transaction.checksReads() && !owned.contains(table);
+    }
+
+    /** A draft knows only the snapshots that were opened through it. */
+    private ItemStore below(@Nullable Snapshot asked) {
+        return transaction.hasSnapshot(asked) ? transaction.shared() : store;
     }
 
     /** Whether the transaction answers for the item, and not the store. */
     private boolean isKept(ItemId id) {
-        return isWritten(id) || (transaction.checksReads() && !transaction.hasEnded());
+        return isWritten(id) || (isChecked(id.table()) && transaction.keepsReadsOf(id.table()));
     }
 
     private boolean isWritten(ItemId id) {
@@ -140,9 +172,9 @@ final class StatementStore implements UndoingStore {
             return handle(request.table(), request.snapshot())
                     .getEach(request.keys(), request.projection(), request.consistent());
         }
-        KeySchema schema = transaction.tables().current(request.table()).key();
-        StoredItems stored = new StoredItems(store, transaction.snapshotOfKeys());
-        Map<PrimaryKey, Item> found = kept(request, schema, stored);
+        KeySchema schema = planned(request.table()).key();
+        StoredItems stored = transaction.stored();
+        Map<PrimaryKey, Item> found = kept(request, Set.copyOf(others), schema, stored);
         BatchGetResponse rest = others.isEmpty()
                 ? new BatchGetResponse(List.of(), List.of(), Consumed.NOTHING)
                 : handle(request.table(), request.snapshot())
@@ -161,10 +193,11 @@ final class StatementStore implements UndoingStore {
     }
 
     /** Those items of a batch that the transaction answers for and that are there. */
-    private Map<PrimaryKey, Item> kept(BatchGetRequest request, KeySchema schema, StoredItems stored) {
+    private Map<PrimaryKey, Item> kept(
+            BatchGetRequest request, Set<PrimaryKey> others, KeySchema schema, StoredItems stored) {
         List<ItemId> ids = request.keys().stream()
+                .filter(key -> !others.contains(key))
                 .map(key -> new ItemId(request.table(), key))
-                .filter(this::isKept)
                 .toList();
         List<PrimaryKey> unknown = ids.stream()
                 .filter(id -> !isWritten(id) && transaction.tracked(id) == null)
@@ -196,27 +229,19 @@ final class StatementStore implements UndoingStore {
 
     /** A page as the store has it. The commit of a SERIALIZABLE transaction checks it. */
     private Page stored(QueryRequest asked) {
-        if (!transaction.checksReads()) {
-            return store.query(asked);
-        }
-        QueryRequest request = asked.withOptions(asked.options().reducedBy(null));
-        TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
-        Page page = store.query(
-                request.withOptions(request.options().in(snapshot.shared().ifOpen())));
-        snapshot.keep(request, page);
-        return page;
+        return isChecked(asked.table())
+                ? transaction
+                        .snapshotOfRanges(asked.table())
+                        .read(asked.withOptions(asked.options().reducedBy(null).in(null)))
+                : below(asked.options().snapshot()).query(asked);
     }
 
     private Page stored(ScanRequest asked) {
-        if (!transaction.checksReads()) {
-            return store.scan(asked);
-        }
-        ScanRequest request = asked.withOptions(asked.options().reducedBy(null));
-        TransactionSnapshot snapshot = transaction.snapshotOfRanges(request.table());
-        Page page = store.scan(
-                request.withOptions(request.options().in(snapshot.shared().ifOpen())));
-        snapshot.keep(request, page);
-        return page;
+        return isChecked(asked.table())
+                ? transaction
+                        .snapshotOfRanges(asked.table())
+                        .read(asked.withOptions(asked.options().reducedBy(null).in(null)))
+                : below(asked.options().snapshot()).scan(asked);
     }
 
     private MergedRead merged(QueryRequest request) {
@@ -245,8 +270,8 @@ final class StatementStore implements UndoingStore {
     private List<TrackedItem> candidates(ScanRequest request) {
         String table = request.table();
         IndexDefinition index = index(table, request.index());
-        KeyCondition collection = request.collection(
-                index == null ? transaction.tables().current(table).key() : index.key());
+        KeyCondition collection =
+                request.collection(index == null ? planned(table).key() : index.key());
         return collection == null ? before.written(table, null, null) : written(table, index, collection.partition());
     }
 
@@ -296,19 +321,13 @@ final class StatementStore implements UndoingStore {
 
     private MergedRead merged(String table, OwnEntries entries, List<Item> own, @Nullable Comparator<Item> order) {
         return new MergedRead(
-                transaction.tables().current(table).key(),
-                entries.keyNames(),
-                key -> isWritten(new ItemId(table, key)),
-                own,
-                order);
+                planned(table).key(), entries.keyNames(), key -> isWritten(new ItemId(table, key)), own, order);
     }
 
     private @Nullable IndexDefinition index(String table, @Nullable String name) {
         return name == null
                 ? null
-                : transaction
-                        .tables()
-                        .current(table)
+                : planned(table)
                         .index(name)
                         .orElseThrow(() ->
                                 StoreException.validation("The table does not have the specified index: " + name));
@@ -319,7 +338,7 @@ final class StatementStore implements UndoingStore {
             String table, @Nullable IndexDefinition index, ReadOptions options, List<TrackedItem> written) {
         SeenAttributes attributes = SeenAttributes.of(options);
         written.forEach(item -> transaction.show(item.id(), attributes));
-        return new OwnEntries(transaction.tables().current(table), index, written);
+        return new OwnEntries(planned(table), index, written);
     }
 
     /** Unknown as soon as the transaction has written to the table: the store's number is then another one. */
@@ -330,12 +349,12 @@ final class StatementStore implements UndoingStore {
 
     @Override
     public OptionalLong count(String table, @Nullable String index, Snapshot snapshot) {
-        return isCounted(table) ? store.count(table, index, snapshot) : OptionalLong.empty();
+        return isCounted(table) ? below(snapshot).count(table, index, snapshot) : OptionalLong.empty();
     }
 
     private boolean isCounted(String table) {
         beforeRead();
-        return !transaction.checksReads() && !before.writes(table);
+        return !isChecked(table) && !before.writes(table);
     }
 
     // ---- writes ----
@@ -343,7 +362,7 @@ final class StatementStore implements UndoingStore {
     @Override
     public WriteResponse write(WriteRequest request) {
         writes.lock(List.of(request));
-        return writes.write(request, new StoredItems(store, transaction.snapshotOfKeys()));
+        return writes.write(request, transaction.stored());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.partita.planner.execute.write.transaction;
 
-import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * returned values are exact, and is kept for the commit.
  */
 final class StatementWrites {
-    private final ItemStore store;
+
     private final Transaction transaction;
     private final StatementOrigin origin;
     private final boolean isOptimistic;
@@ -31,9 +30,9 @@ final class StatementWrites {
      * @param isOptimistic whether the condition of the first write to an item counts as true, without a read. Only for the
      *     one statement of a transaction, which is executed again if the commit finds otherwise
      */
-    StatementWrites(ItemStore store, Transaction transaction, StatementOrigin origin, boolean isOptimistic) {
+    StatementWrites(Transaction transaction, StatementOrigin origin, boolean isOptimistic) {
         this.isOptimistic = isOptimistic;
-        this.store = store;
+
         this.transaction = transaction;
         this.origin = origin;
     }
@@ -102,7 +101,7 @@ final class StatementWrites {
         List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
         try {
             lock(writes);
-            stored = new StoredItems(store, transaction.snapshotOfKeys());
+            stored = transaction.stored();
             if (writes.size() > 1 && !isOptimistic) {
                 fetch(writes, stored);
             }

@@ -14,18 +14,20 @@ import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.access.TableHandle;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Whole items as the store has them, read strongly; those that are asked for together come in few requests. For one thread. */
 public final class StoredItems {
-    private final ItemStore store;
-    private final @Nullable Snapshot snapshot;
+    private final Function<String, TableHandle> tables;
     private final Map<ItemId, Optional<Item>> fetched = new HashMap<>();
     private Consumed consumed = Consumed.NOTHING;
 
@@ -35,8 +37,11 @@ public final class StoredItems {
 
     /** @param snapshot the state to read, or null for the current one */
     StoredItems(ItemStore store, @Nullable Snapshot snapshot) {
-        this.store = store;
-        this.snapshot = snapshot;
+        this(table -> TableHandle.open(store, table, snapshot));
+    }
+
+    StoredItems(Function<String, TableHandle> tables) {
+        this.tables = tables;
     }
 
     /** The item, or null if there is none. Each is read again once it was taken. */
@@ -61,9 +66,16 @@ public final class StoredItems {
     }
 
     private @Nullable Item get(ItemId id) {
-        GetResponse response = TableHandle.open(store, id.table(), snapshot).get(id.key(), Projection.ALL, true);
+        GetResponse response = tables.apply(id.table()).get(id.key(), Projection.ALL, true);
         consumed = consumed.plus(response.consumed());
         return response.item();
+    }
+
+    /** Reads items of any tables that are going to be taken. */
+    void fetch(Collection<ItemId> ids, Function<String, KeySchema> schemas) {
+        ids.stream()
+                .collect(Collectors.groupingBy(ItemId::table, Collectors.mapping(ItemId::key, Collectors.toList())))
+                .forEach((table, keys) -> fetch(table, schemas.apply(table), keys));
     }
 
     /** Reads items of one table that are going to be taken. */
@@ -72,7 +84,7 @@ public final class StoredItems {
             List<PrimaryKey> some = keys.subList(begin, Math.min(keys.size(), begin + BatchGetRequest.MAX_KEYS));
             BatchGetResponse response;
             try {
-                response = TableHandle.open(store, table, snapshot).getEach(some, Projection.ALL, true);
+                response = tables.apply(table).getEach(some, Projection.ALL, true);
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.ACCESS_DENIED) {
                     throw failure;

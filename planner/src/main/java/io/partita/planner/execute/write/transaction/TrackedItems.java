@@ -1,15 +1,21 @@
 package io.partita.planner.execute.write.transaction;
 
+import com.google.common.collect.Sets;
 import io.partita.engine.api.expression.Values;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.query.memory.HeapSize;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -18,16 +24,30 @@ import org.pcollections.TreePMap;
  * statements and savepoints keep the state that they began with at no cost.
  *
  * @param places each item under its partition key, and each written item under that of every global index that has it
+ * @param tables the share of each table that has items
+ * @param met how many items the transaction has met, with those that have left for its draft
  * @param bytes of all items together, as they count towards the limit
  * @param heapBytes an estimate of the heap that their versions take
  * @param replacedBytes the same for all their earlier versions, which only savepoints keep
  */
-record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long heapBytes, long replacedBytes) {
+record TrackedItems(
+        PSortedMap<Place, Entry> places,
+        PMap<String, Share> tables,
+        int met,
+        int size,
+        long bytes,
+        long heapBytes,
+        long replacedBytes) {
 
-    static final TrackedItems NONE = new TrackedItems(TreePMap.empty(TrackedItems::compare), 0, 0, 0, 0);
+    static final TrackedItems NONE =
+            new TrackedItems(TreePMap.empty(TrackedItems::compare), HashTreePMap.empty(), 0, 0, 0, 0, 0);
 
     /** The attribute of the places in the table itself. No attribute has an empty name. */
     private static final String TABLE = "";
+
+    record Share(int size, long bytes) {
+        static final Share NONE = new Share(0, 0);
+    }
 
     /**
      * A position in the order of a table or of its indexes. A null sorts first, and so begins a range.
@@ -118,7 +138,7 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
                 old == null || item.required() != null ? null : old.item().required();
         Entry entry = Entry.of(
                 required == null ? item : item.requiring(required, old.item().schemaVersion()),
-                old == null ? size : old.number(),
+                old == null ? met : old.number(),
                 old);
         PSortedMap<Place, Entry> next = places.plus(place, entry);
         for (String attribute : indexed) {
@@ -128,12 +148,52 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
             next = to == null ? next : next.plus(to, entry);
         }
         long replaced = old == null ? 0 : old.heapBytes();
+        int added = old == null ? 1 : 0;
+        long grown = item.sizeBytes() - (old == null ? 0 : old.item().sizeBytes());
+        Share share = share(place.table());
         return new TrackedItems(
                 next,
-                old == null ? size + 1 : size,
-                bytes + item.sizeBytes() - (old == null ? 0 : old.item().sizeBytes()),
+                tables.plus(place.table(), new Share(share.size() + added, share.bytes() + grown)),
+                met + added,
+                size + added,
+                bytes + grown,
                 heapBytes + entry.heapBytes() - replaced,
                 replacedBytes + replaced);
+    }
+
+    Share share(String table) {
+        return Objects.requireNonNullElse(tables.get(table), Share.NONE);
+    }
+
+    /** The items of some tables, in the order in which the transaction has met them. */
+    List<TrackedItem> of(Predicate<String> which) {
+        return tables.keySet().stream()
+                .filter(which)
+                .flatMap(table -> entries(new Place(table, TABLE, null, null)))
+                .sorted(Comparator.comparingInt(Entry::number))
+                .map(Entry::item)
+                .toList();
+    }
+
+    /** These items without those of some tables. */
+    TrackedItems without(Set<String> leaving) {
+        TrackedItems rest = this;
+        for (String table : Sets.intersection(tables.keySet(), leaving)) {
+            Place first = new Place(table, TABLE, null, null);
+            long heap = entries(first).mapToLong(Entry::heapBytes).sum();
+            List<Place> gone = places.tailMap(first, true).keySet().stream()
+                    .takeWhile(place -> place.table().equals(table))
+                    .toList();
+            rest = new TrackedItems(
+                    rest.tables.size() == 1 ? NONE.places : rest.places.minusAll(gone),
+                    rest.tables.minus(table),
+                    met,
+                    rest.size - share(table).size(),
+                    rest.bytes - share(table).bytes(),
+                    rest.heapBytes - heap,
+                    replacedBytes);
+        }
+        return rest;
     }
 
     private static @Nullable Place inIndex(TrackedItem item, String attribute) {
@@ -146,6 +206,9 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
 
     /** All of them, in the order in which the transaction has met them. */
     List<TrackedItem> all() {
+        if (met > size) {
+            return of(table -> true);
+        }
         TrackedItem[] all = new TrackedItem[size];
         places.values().forEach(entry -> all[entry.number()] = entry.item());
         return List.of(all);
@@ -173,12 +236,16 @@ record TrackedItems(PSortedMap<Place, Entry> places, int size, long bytes, long 
     }
 
     private Stream<TrackedItem> range(Place first) {
+        return entries(first).map(Entry::item);
+    }
+
+    private Stream<Entry> entries(Place first) {
         if (size == 0) {
             return Stream.empty();
         }
         return places.tailMap(first, true).entrySet().stream()
                 .takeWhile(entry -> isWithin(entry.getKey(), first))
-                .map(entry -> entry.getValue().item());
+                .map(Map.Entry::getValue);
     }
 
     private static boolean isWithin(Place place, Place first) {

@@ -1,18 +1,21 @@
 package io.partita.planner.execute.write.transaction;
 
+import com.google.common.collect.Sets;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.Snapshot;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
-import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.planner.execute.access.ReadState;
+import io.partita.planner.execute.access.TableHandle;
 import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -25,16 +28,18 @@ import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.ConsPStack;
@@ -48,6 +53,12 @@ import org.pcollections.PStack;
  * <p>Safe to share between threads; one statement at a time is executed.
  */
 public final class Transaction {
+    /** Beside a draft, a transaction locks no further parents once it has so many locks, and its reads leave room for so many writes. */
+    private static final int MANY = 10_000;
+
+    /** The store of all clients. */
+    private final ItemStore shared;
+
     private @Nullable Instant start;
     private volatile ItemStore store;
     private volatile UsedTables tables;
@@ -55,8 +66,8 @@ public final class Transaction {
     private final SeenLayouts layouts = new SeenLayouts();
     private final ReentrantLock statement = new ReentrantLock();
 
-    /** The items of which the commit checks what was read, whatever is taken back; again after each new attribute. */
-    private final List<ItemId> keptReads = new ArrayList<>();
+    /** The items of which the commit checks what was read, whatever is taken back; again after each new attribute. Null for one that was flushed. */
+    private final List<@Nullable ItemId> keptReads = new ArrayList<>();
 
     private final Set<ItemId> lockedItems = new HashSet<>();
 
@@ -91,16 +102,28 @@ public final class Transaction {
     private volatile boolean takesStatements;
     private volatile boolean ended;
 
-    /** Whether its store is a draft, which holds whole tables in the place of locks of writes and of a snapshot. */
-    private volatile boolean isInDraft;
+    /** Null until it has a draft. */
+    private volatile @Nullable OwnedTables draft;
 
-    private volatile @Nullable TransactionSnapshot beforeDraft;
+    /** The owned tables that it has read under SERIALIZABLE. */
+    private final Set<String> readWhileOwned = ConcurrentHashMap.newKeySet();
 
-    /** Empties the transaction into its draft, if it has one. */
-    private Runnable relief = () -> {};
+    private volatile @Nullable Parts parts;
+
+    /** The last write that makes drafts wait for the tables on which its foreign keys depend. */
+    private volatile @Nullable SessionOptions announcingOptions;
 
     /** The transaction of the draft in which this one writes a part of a statement. */
     private @Nullable Transaction outer;
+
+    /**
+     * How a statement that goes straight into the draft reads the other tables.
+     *
+     * @param owned by the draft when the statement began
+     * @param forQueries reads as any statement of the transaction does
+     * @param forChecks shows the latest rows with the transaction's own, and makes the commit depend on nothing
+     */
+    record Parts(Set<String> owned, ItemStore forQueries, ItemStore forChecks) {}
 
     /**
      * A transaction without writes.
@@ -114,6 +137,7 @@ public final class Transaction {
             Supplier<TransactionLocks> owners,
             Isolation isolation) {
         this.store = store;
+        this.shared = store;
         this.tables = new UsedTables(catalog);
         this.owners = owners;
         this.isolation = isolation;
@@ -133,7 +157,7 @@ public final class Transaction {
             Savepoint before = save();
             try {
                 T result = execution.apply(begin(new StatementOrigin(statements + 1, text, isInsert), false, options));
-                if (writer != null) {
+                if (writer != null && locksWrites()) {
                     releaseLocksSince(before, lock -> !needs(lock));
                 }
                 return result;
@@ -157,13 +181,10 @@ public final class Transaction {
         latest = origin;
         limit = options.limit(store.capabilities());
         checksRanges = !options.hasAmazonLimits();
-        if (snapshot == null
-                && !isInDraft
-                && (isReadOnly || checksReads())
-                && options.hasSnapshots(store.capabilities())) {
-            snapshot = new TransactionSnapshot(store, options.snapshotAge());
+        if (snapshot == null && (isReadOnly || checksReads()) && options.hasSnapshots(store.capabilities())) {
+            snapshot = new TransactionSnapshot(shared, options.snapshotAge());
         }
-        return new StatementStore(store, this, save(), new StatementWrites(store, this, origin, isOptimistic));
+        return new StatementStore(store, this, save(), new StatementWrites(this, origin, isOptimistic));
     }
 
     /** Replaces the limits of a transaction of one statement, after that has begun. */
@@ -184,7 +205,7 @@ public final class Transaction {
 
     /** Forgets the definitions of the tables of which it has no items, because one of them has changed. */
     public void forgetIdleTables() {
-        tables.retain(items.all().stream().map(item -> item.id().table()).collect(Collectors.toSet()));
+        tables.retain(items.tables().keySet());
     }
 
     /** Whether a statement has been executed in it. */
@@ -229,6 +250,10 @@ public final class Transaction {
      * @throws QueryException if the table was altered in between
      */
     public void checkColumns(AccessPath.Target planned, SqlCatalog catalog, Execution execution) {
+        if (owns(planned.table().name())) {
+            readWhileOwned.add(planned.table().name());
+            return;
+        }
         TransactionSnapshot own = snapshot;
         try {
 
@@ -263,13 +288,13 @@ public final class Transaction {
     /** Takes back what was written since, with its locks. Recorded locks stay held, and what the commit has to check of reads stays. */
     public synchronized void restore(Savepoint savepoint) {
         if (tables.wereFlushedSince(savepoint.tables())) {
-            // The later reads are of a state of the draft that goes now. The draft holds their tables, so they need no
-            // check.
             tables = tables.backTo(savepoint.tables());
-            keptReads.subList(savepoint.keptReads(), keptReads.size()).clear();
         }
         TrackedItems restored = savepoint.items();
         for (ItemId id : keptReads.subList(savepoint.keptReads(), keptReads.size())) {
+            if (id == null) {
+                continue;
+            }
             TrackedItem then = restored.get(id);
             TrackedItem now = items.get(id);
             if (now != null && ((then != null && !then.isOnlyRequired()) || now.isRead())) {
@@ -296,28 +321,51 @@ public final class Transaction {
         statement.lock();
         try {
             checkDeferred();
-            ended = true;
-            TransactionLocks owner = locks;
-            if (owner != null) {
-                owner.checkBeforeCommit();
-            }
-            ItemId changed = changedItem;
-            if (changed != null) {
-                throw changedBeforeSnapshot(changed);
-            } else if (items.size() + lockCount() == 0 || hasOnlyReadItsSnapshot()) {
+            stop();
+            if (items.size() + lockCount() == 0 || (hasOnlyReadItsSnapshot() && !writes(table -> true))) {
                 discard();
                 return null;
             }
-            Function<TrackedItems, Commit> commit =
-                    all -> new Commit(all.all(), tables, owner, snapshot, token, store.capabilities());
-            return commit.apply(withSpareChecks())
-                    .ifDenied(takesStatements && !spareChecks.isEmpty() ? () -> commit.apply(items) : null);
+            return commit(token, !hasOnlyReadItsSnapshot());
         } catch (RuntimeException failure) {
             discard();
             throw failure;
         } finally {
             statement.unlock();
         }
+    }
+
+    /** Takes no more statements, and fails if the transaction cannot commit. */
+    private void stop() {
+        ended = true;
+        TransactionLocks owner = locks;
+        if (owner != null) {
+            owner.checkBeforeCommit();
+        }
+        ItemId changed = changedItem;
+        if (changed != null) {
+            throw changedBeforeSnapshot(changed);
+        }
+    }
+
+    /** @param isChecked false leaves out all but the items of temporary tables */
+    private Commit commit(@Nullable String token, boolean isChecked) {
+        TransactionSnapshot own = snapshot;
+        RangeReads reads = own != null && isChecked ? own.reads(owned()) : null;
+        Function<TrackedItems, Commit> commit = all -> new Commit(
+                isChecked ? all.all() : all.of(Transaction::isTemporary),
+                tables,
+                locks,
+                own,
+                reads,
+                token,
+                store.capabilities());
+        return commit.apply(withSpareChecks())
+                .ifDenied(takesStatements && !spareChecks.isEmpty() ? () -> commit.apply(items) : null);
+    }
+
+    private static boolean isTemporary(String table) {
+        return TemporarySchema.in(table) != null;
     }
 
     /** Makes a statement fail as too large if the items would take more heap than this. */
@@ -339,7 +387,16 @@ public final class Transaction {
 
     /** Whether its commit would change an item. */
     public boolean hasWrites() {
-        return isInDraft || !items.all().stream().allMatch(TrackedItem::isUnchanged);
+        return draft != null || writes(table -> true);
+    }
+
+    private boolean writes(Predicate<String> ofTables) {
+        return items.all().stream()
+                .anyMatch(item -> !item.isUnchanged() && ofTables.test(item.id().table()));
+    }
+
+    boolean writes(String table) {
+        return items.writes(table);
     }
 
     Transaction within(@Nullable Transaction ofDraft) {
@@ -356,56 +413,126 @@ public final class Transaction {
         return limit.items();
     }
 
-    /**
-     * Lets it go on in a draft, and returns whether that has to hold what it reads.
-     *
-     * @param flush runs between checks that were put off
-     */
-    public boolean moveTo(Transactions ofDraft, Runnable flush) {
-        relief = flush;
-        boolean isSerializable = checksReads();
-        store = ofDraft.store();
-        tables = tables.in(ofDraft.catalog());
-        isInDraft = true;
-        lockingOptions = null;
-        beforeDraft = snapshot;
-        snapshot = null;
-        isolation = Isolation.READ_COMMITTED;
-        return isSerializable;
+    /** Lets it read through the store of a draft from now on. Its isolation, snapshot and locks stay. */
+    public void attach(ItemStore ofDraft, Function<String, TableDescription> catalog, OwnedTables owned) {
+        store = ofDraft;
+        tables = tables.in(catalog);
+        draft = owned;
     }
 
-    /** Commits its items into its draft, and goes on without them. */
+    Set<String> owned() {
+        OwnedTables own = draft;
+        return own == null ? Set.of() : own.names();
+    }
+
+    /** Whether its draft has created, redefined or dropped a table, or has taken it for very many rows. */
+    public boolean owns(String table) {
+        return draft != null && owned().contains(table);
+    }
+
+    /** The number of its items that wait for a {@link #flush}. */
+    public int buffered() {
+        return Sets.intersection(items.tables().keySet(), owned()).stream()
+                .mapToInt(table -> items.share(table).size())
+                .sum();
+    }
+
+    /** Returns the written table with the most items or bytes, if the transaction has used half of what one commit takes. */
+    public Optional<String> crowdedTable() {
+        TrackedItems now = items;
+        boolean hasMany = now.size() > limit.items() / 2;
+        return hasMany || now.bytes() > limit.bytes() / 2
+                ? now.tables().keySet().stream()
+                        .filter(now::writes)
+                        .max(Comparator.comparingLong(table -> hasMany
+                                ? now.share(table).size()
+                                : now.share(table).bytes()))
+                : Optional.empty();
+    }
+
+    /** Commits the items of the tables that its draft owns into the draft, and goes on without them. */
     public void flush(Consumer<Commit> send) {
-        ItemId changed = changedItem;
-        if (changed != null) {
-            throw changedBeforeSnapshot(changed);
-        } else if (items.size() > 0) {
-            send.accept(new Commit(withSpareChecks().all(), tables, null, null, null, store.capabilities()));
+        Set<String> owned = owned();
+        List<TrackedItem> leaving = withSpareChecks().of(owned::contains);
+        if (!leaving.isEmpty()) {
+            send.accept(new Commit(leaving, tables, null, null, null, null, store.capabilities()));
         }
         synchronized (this) {
-            items = TrackedItems.NONE;
-            blindWrites = ConsPStack.empty();
-            spareChecks = ConsPStack.empty();
-            tables = tables.flushed();
+            tables = tables.flushed(owned);
+            spareChecks = ConsPStack.from(spareChecks.stream()
+                    .filter(check -> !owned.contains(check.id().table()))
+                    .toList());
+            if (!leaving.isEmpty()) {
+                readWhileOwned.addAll(Sets.intersection(items.tables().keySet(), owned));
+                items = items.without(owned);
+                blindWrites = ConsPStack.from(blindWrites.stream()
+                        .filter(id -> !owned.contains(id.table()))
+                        .toList());
+                keptReads.replaceAll(id -> id == null || owned.contains(id.table()) ? null : id);
+            }
         }
     }
 
-    /** Returns the request that decides its draft: these writes, with the checks of its locks and of the ranges that it read before. */
-    public TransactWriteRequest decision(List<WriteRequest> writes, RequestToken token) {
-        locks().checkBeforeCommit();
-        TransactionSnapshot earlier = beforeDraft;
-        return new TransactWriteRequest(
-                Stream.concat(writes.stream(), locks().items().endInCommit().stream())
-                        .toList(),
-                token,
-                earlier == null ? null : earlier.reads());
+    /**
+     * Comes after its draft has taken a table, which it then reads with all commits so far. A SERIALIZABLE transaction still has to see one state, so its
+     * snapshot advances. If that changes what it has read, its commit would fail too.
+     *
+     * @param before the tables that the draft owned until then
+     * @throws QueryException TRANSACTION_CONFLICT
+     */
+    public void catchUp(Set<String> before) {
+        TransactionSnapshot own = snapshot;
+        if (own != null && checksReads() && own.shared().ifOpen() != null) {
+            own.advance(before, now -> {
+                ItemId changed = changedIn(now, before);
+                if (changed != null) {
+                    throw changedBeforeSnapshot(changed);
+                }
+            });
+        }
+    }
+
+    /** Comes before a rollback gives a held table back. What a SERIALIZABLE transaction has read of it needs a check again. */
+    public void giveBack(String table) {
+        TransactionSnapshot own = snapshot;
+        if (readWhileOwned.remove(table)
+                && own != null
+                && checksReads()
+                && own.shared().get() != null) {
+            own.dependOn(table);
+        }
+    }
+
+    /**
+     * Ends the transaction after a {@link #flush}, and returns what has to be committed together with its draft. The draft first takes the tables of which it has read more
+     * than a commit can check.
+     *
+     * @param isPrivate whether the draft has changed only temporary objects
+     */
+    public Commit decision(RequestToken token, boolean isPrivate) {
+        boolean isChecked = !isPrivate || !hasOnlyReadItsSnapshot();
+        TransactionSnapshot own = snapshot;
+        OwnedTables owned = Objects.requireNonNull(draft);
+        if (isChecked && own != null) {
+            Stream.generate(() -> own.beyondCommit(owned()).filter(owned::mayTake))
+                    .takeWhile(Optional::isPresent)
+                    .forEach(table -> owned.take(table.orElseThrow()));
+        }
+        stop();
+        List<TrackedItem> read = items.of(table -> !isTemporary(table));
+        if (isChecked && isPrivate && !read.isEmpty() && hasOnlyRead() && ReadValidation.fits(read)) {
+            // This needs no permission to write.
+            new Commit(read, tables, null, null, null, null, store.capabilities()).send(shared, () -> false);
+            isChecked = false;
+        }
+        return commit(token.text(), isChecked);
     }
 
     /** Runs the checks that have waited for the commit. */
     public void checkDeferred() {
         try {
             if (!deferred.waiting().isEmpty()) {
-                check(deferred.setting(Set.of(), false), relief);
+                check(deferred.setting(Set.of(), false), this::relieve);
             }
         } catch (QueryException failure) {
             throw failure.code() != QueryErrorCode.FOREIGN_KEY_VIOLATION
@@ -426,10 +553,42 @@ public final class Transaction {
     }
 
     /** Begins a statement that goes straight into its draft. */
-    public void beginParts(String text, SessionOptions options) {
-        latest = new StatementOrigin(statements + 1, text, false);
-        limit = options.transactions().limit(store.capabilities());
-        maxHeapBytes = options.maxIntermediateBytes();
+    public void beginParts(String text, Execution execution) {
+        TransactionOptions options = execution.options().transactions();
+        takesStatements = true;
+        maxHeapBytes = execution.options().maxIntermediateBytes();
+        beginWrite(execution);
+        StatementStore forQueries = begin(new StatementOrigin(statements + 1, text, false), false, options);
+        Transaction onlooker = new Transaction(store, store::describeTable, owners, Isolation.READ_COMMITTED);
+        onlooker.tables = tables;
+        onlooker.items = items;
+        onlooker.ended = true;
+        parts = new Parts(owned(), forQueries, onlooker.begin(latest, false, options));
+    }
+
+    /** Comes after such a statement, whether it has failed or not. */
+    public void endParts() {
+        parts = null;
+        writer = null;
+    }
+
+    @Nullable
+    Parts parts() {
+        return parts;
+    }
+
+    /** Returns the store on which the queries of such statements run, over their {@link PartsStore}. */
+    public ItemStore forQueries(ItemStore below) {
+        return new RoutedReads(below) {
+            @Override
+            @Nullable
+            ItemStore route(String table, @Nullable Item start) {
+                Parts running = parts;
+                return running == null || running.owned().contains(table) || SystemTable.isShared(table)
+                        ? null
+                        : running.forQueries();
+            }
+        };
     }
 
     /** Lets the checks that it has put off follow a definition that its draft has just executed. */
@@ -439,7 +598,14 @@ public final class Transaction {
 
     /** Ends a statement that was written in parts, with the checks that a part could not pass alone. */
     public void checkParts() {
-        check(deferred, relief);
+        check(deferred, this::relieve);
+    }
+
+    private void relieve() {
+        OwnedTables own = draft;
+        if (own != null) {
+            own.relieve();
+        }
     }
 
     private void check(DeferredChecks checks, Runnable between) {
@@ -493,11 +659,16 @@ public final class Transaction {
     }
 
     private boolean hasOnlyReadItsSnapshot() {
-        return isCompared && lockCount() == 0 && items.all().stream().allMatch(TrackedItem::isUnchanged);
+        return isCompared && hasOnlyRead();
+    }
+
+    /** No other client sees a temporary table, so its writes do not count. */
+    private boolean hasOnlyRead() {
+        return lockCount() == 0 && !writes(table -> !isTemporary(table));
     }
 
     private void releaseSnapshot() {
-        TransactionSnapshot own = isInDraft ? beforeDraft : snapshot;
+        TransactionSnapshot own = snapshot;
         if (own != null) {
             own.release();
         }
@@ -517,7 +688,10 @@ public final class Transaction {
     public boolean hasWork() {
         TransactionSnapshot own = snapshot;
         TransactionLocks owner = locks;
-        return isInDraft || items.size() > 0 || (owner != null && owner.areInUse()) || (own != null && own.hasPages());
+        return draft != null
+                || items.size() > 0
+                || (owner != null && owner.areInUse())
+                || (own != null && own.hasPages());
     }
 
     /** The items as the running statement has left them so far, for its constraints. */
@@ -554,16 +728,32 @@ public final class Transaction {
 
     /** Names the statement that is about to write. Its options say whether it takes locks, and how long it waits. */
     public void beginWrite(Execution execution) {
-        if (execution.options().transactions().locksWrites() && !isInDraft) {
+        if (execution.options().transactions().locksWrites()) {
             lockingOptions = execution.options();
+            announcingOptions = lockingOptions;
             writer = execution;
         }
     }
 
     /** Makes definitions of a table wait for the transaction, as its first locked row would. */
     public void announce(String table, Execution execution) {
-        if (!isInDraft) {
+        announcingOptions = execution.options();
+        writer = execution;
+        if (!owns(table)) {
             locks().lockForWrites(List.of(new Lock(table, null, LockMode.ROW_EXCLUSIVE)), execution);
+        }
+    }
+
+    /** The same for a table on which a foreign key of a write depends. A statement with auto-commit is planned again instead. */
+    void announceCheck(String table) {
+        SessionOptions options = announcingOptions;
+        if (options != null
+                && takesStatements
+                && !owns(table)
+                && store.capabilities().hasGate()) {
+            locks().lockIfAllowed(
+                            new Lock(table, null, LockMode.ROW_SHARE),
+                            Objects.requireNonNullElseGet(writer, () -> Execution.of(options)));
         }
     }
 
@@ -574,9 +764,17 @@ public final class Transaction {
     /** Takes the locks of writes, and returns those that are new. A deferred check takes them after its statement. */
     List<Lock> lock(List<Lock> rows) {
         return locks().lockForWrites(
-                        rows,
+                        draft == null ? rows : besideDraft(rows),
                         Objects.requireNonNullElseGet(
                                 writer, () -> Execution.of(Objects.requireNonNull(lockingOptions))));
+    }
+
+    private List<Lock> besideDraft(List<Lock> rows) {
+        Set<String> owned = owned();
+        boolean hasMany = locks().mark() > MANY;
+        return rows.stream()
+                .filter(row -> !owned.contains(row.table()) && !(hasMany && row.mode() == LockMode.FOR_KEY_SHARE))
+                .toList();
     }
 
     void releaseLocksSince(Savepoint savepoint, Predicate<Lock> which) {
@@ -588,8 +786,11 @@ public final class Transaction {
 
     /** A write whose condition was false has no use for its lock. */
     private boolean needs(Lock lock) {
-        if (lock.key() == null) {
-            return items.writes(lock.table());
+        if (draft != null && lock.mode() == LockMode.FOR_KEY_SHARE) {
+            // The parent of a row in the draft is not tracked.
+            return true;
+        } else if (lock.key() == null) {
+            return lock.mode() == LockMode.ROW_SHARE || items.writes(lock.table());
         }
         TrackedItem item = items.get(new ItemId(lock.table(), lock.key()));
         return item != null && (lock.mode().isWeak() || !item.isOnlyRequired());
@@ -615,6 +816,9 @@ public final class Transaction {
      * @param item as it was read after the lock was taken, or null if there was none
      */
     public synchronized void keepLocked(ItemId id, @Nullable Item item) {
+        if (owns(id.table())) {
+            return;
+        }
         lockedItems.add(id);
         TrackedItem known = tracked(id);
         track((known == null ? TrackedItem.read(id, item) : known).showing(SeenAttributes.ALL));
@@ -622,8 +826,42 @@ public final class Transaction {
 
     // ---- for the stores of its statements ----
 
-    boolean hasEnded() {
-        return ended;
+    ItemStore shared() {
+        return shared;
+    }
+
+    /** The store below its items. */
+    ItemStore store() {
+        return store;
+    }
+
+    /** Reads the items that it does not know yet, in the state that its isolation asks for. */
+    StoredItems stored() {
+        Snapshot state = snapshotOfKeys();
+        return state == null
+                ? new StoredItems(store)
+                : new StoredItems(table ->
+                        owns(table) ? TableHandle.open(store, table, null) : TableHandle.open(shared, table, state));
+    }
+
+    boolean hasSnapshot(@Nullable Snapshot state) {
+        TransactionSnapshot own = snapshot;
+        return state != null && own != null && state.equals(own.shared().ifOpen());
+    }
+
+    /** Whether a SERIALIZABLE transaction keeps the next item that it reads by key. Otherwise it reads the item in its snapshot. */
+    boolean keepsReadsOf(String table) {
+        TransactionSnapshot own = snapshot;
+        if (ended || owns(table)) {
+            return false;
+        } else if (draft != null
+                && own != null
+                && (items.size() > limit.items() - MANY || items.bytes() > limit.bytes() / 2)
+                && open(own) != null) {
+            own.dependOn(table);
+            return false;
+        }
+        return true;
     }
 
     boolean checksReads() {
@@ -660,10 +898,7 @@ public final class Transaction {
     private @Nullable Snapshot open(TransactionSnapshot own) {
         Snapshot opened = own.shared().get();
         if (opened != null && !isCompared) {
-            changedItem = new ReadValidation(items.all().stream()
-                            .filter(item -> item.isRead() && item.onlyWrite() == null)
-                            .toList())
-                    .changedIn(new StoredItems(store, opened), tables);
+            changedItem = changedIn(opened, owned());
             isCompared = true;
         }
         ItemId changed = changedItem;
@@ -672,6 +907,13 @@ public final class Transaction {
             throw new StoreException(ErrorCode.TRANSACTION_CONFLICT, String.valueOf(conflict.getMessage()), conflict);
         }
         return opened;
+    }
+
+    private @Nullable ItemId changedIn(Snapshot state, Set<String> owned) {
+        return new ReadValidation(items.of(table -> !owned.contains(table)).stream()
+                        .filter(item -> item.isRead() && item.onlyWrite() == null)
+                        .toList())
+                .changedIn(new StoredItems(shared, state), tables);
     }
 
     private QueryException changedBeforeSnapshot(ItemId id) {
@@ -725,7 +967,7 @@ public final class Transaction {
      */
     synchronized void track(TrackedItem item) {
         ItemId id = item.id();
-        boolean isKept = checksReads() || lockedItems.contains(id);
+        boolean isKept = (checksReads() || lockedItems.contains(id)) && !owns(id.table());
         TrackedItem old = isKept ? items.get(id) : null;
         TrackedItems next = items.with(item, tables.indexed(id.table()));
         limits().check(next, lockCount(), item);

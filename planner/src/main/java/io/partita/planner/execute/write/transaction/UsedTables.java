@@ -97,9 +97,12 @@ final class UsedTables {
         return moved;
     }
 
-    /** Begins new uses after a flush. These stay as they are, for the savepoints before it. */
-    UsedTables flushed() {
-        return new UsedTables(catalog, flushes + 1);
+    /** Begins new uses of the tables that were flushed. These stay as they are, for the savepoints before the flush. */
+    UsedTables flushed(Set<String> tables) {
+        UsedTables next = new UsedTables(catalog, flushes + 1);
+        next.uses.putAll(uses);
+        next.uses.keySet().removeIf(tables::contains);
+        return next;
     }
 
     boolean wereFlushedSince(UsedTables earlier) {
