@@ -4,6 +4,7 @@ import com.google.common.collect.Sets;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardOwners;
@@ -16,7 +17,6 @@ import io.partita.engine.api.system.TemporarySchema;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.access.KindredSchemaStore;
-import io.partita.planner.execute.schema.change.DraftCommit;
 import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.change.Truncation;
@@ -24,9 +24,11 @@ import io.partita.planner.execute.schema.draft.DraftStore;
 import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.lock.LockOwner;
 import io.partita.planner.execute.write.transaction.Commit;
+import io.partita.planner.execute.write.transaction.CommitFailures;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.execute.write.transaction.OwnedTables;
 import io.partita.planner.execute.write.transaction.PartsStore;
+import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.constraint.TableRules;
@@ -67,14 +69,11 @@ public final class Draft implements AutoCloseable {
     private Execution statement = Execution.of(SessionOptions.DEFAULT);
 
     public Draft(QueryEngine shared, Transaction transaction) {
-        this(shared, transaction, shared.holds(transaction::locks));
-    }
 
-    private Draft(QueryEngine shared, Transaction transaction, TableHolds holds) {
         this.shared = shared;
         this.transaction = transaction;
-        this.holds = holds;
-        this.store = new DraftStore(shared.transactions().store(), holds, shared.clock());
+        this.holds = shared.holds(transaction::locks);
+        this.store = new DraftStore(shared.transactions().store(), holds);
         this.engine =
                 shared.over(new PartsStore(store, shared.transactions().store(), transaction, owned), transaction);
         transaction.attach(store, engine.transactions().catalog(), owned);
@@ -87,11 +86,6 @@ public final class Draft implements AutoCloseable {
             damage = LockOwner.ended();
             close();
         }
-    }
-
-    /** Returns a draft of a copy of a transaction. It holds no table, and cannot commit. */
-    public static Draft forRehearsal(QueryEngine shared, Transaction transaction) {
-        return new Draft(shared, transaction.copy(), shared.holds(null));
     }
 
     /** Returns a query layer that binds statements as the draft of an outline does. It has none of its rows. */
@@ -137,8 +131,7 @@ public final class Draft implements AutoCloseable {
     }
 
     private static boolean mayTake(QueryEngine shared, Stream<String> tables) {
-        return Stream.concat(Stream.of(SystemTable.JOURNAL), tables)
-                .noneMatch(table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
+        return tables.noneMatch(table -> shared.catalog().rights(table).denied().contains(CallerRights.OWNING));
     }
 
     private static Stream<String> written(Plan plan) {
@@ -161,6 +154,10 @@ public final class Draft implements AutoCloseable {
 
     public DraftStore.Mark mark() {
         return store.mark();
+    }
+
+    public void release(DraftStore.Mark mark) {
+        store.release(mark);
     }
 
     /** Returns to a state of the transaction and its draft, and gives back the tables that were taken since. */
@@ -189,7 +186,7 @@ public final class Draft implements AutoCloseable {
             throw damage;
         }
         statement = execution;
-        store.serve(execution, false);
+        store.serve(execution);
     }
 
     /** Whether it has nothing to take of the tables that a plan writes. */
@@ -200,7 +197,7 @@ public final class Draft implements AutoCloseable {
     /** Takes the tables that a plan writes. */
     public void take(Plan plan, Execution execution) {
         if (!owns(plan)) {
-            undoing(execution, false, () -> {
+            undoing(execution, () -> {
                 written(plan).forEach(owned::take);
                 return plan;
             });
@@ -209,18 +206,35 @@ public final class Draft implements AutoCloseable {
 
     /** Does what {@link OwnedTables#relieve} says. */
     public boolean relieve(Execution execution) {
-        return (transaction.buffered() > 0 || transaction.crowdedTable().isPresent())
-                && undoing(execution, false, owned::relieve);
+        int before = transaction.size();
+        flush(execution);
+        return (transaction.crowdedTable().isPresent() && undoing(execution, owned::relieve))
+                || transaction.size() < before;
     }
 
-    /** Empties the buffer. */
+    /** Empties the buffer. That is one commit into the forks, so it needs no mark. */
     public void flush(Execution execution) {
         admit(execution);
-        if (transaction.buffered() > 0) {
-            relieve(execution);
-        } else {
-            flush();
+        try {
+            execution.apply(() -> {
+                flush();
+                return transaction;
+            });
+        } catch (QueryException failure) {
+            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN) {
+                damage = interrupted(failure);
+                throw damage;
+            }
+            throw failure;
         }
+    }
+
+    /** Whatever has become of a write into a fork, no other client sees it. */
+    private static QueryException interrupted(QueryException failure) {
+        return QueryException.of(
+                QueryErrorCode.TRANSACTION_CONFLICT,
+                "a write of the transaction was interrupted" + CommitFailures.AGAIN,
+                failure);
     }
 
     private void flush() {
@@ -315,7 +329,7 @@ public final class Draft implements AutoCloseable {
         Execution inner = execution.inDraft();
 
         try {
-            return undoing(inner, written(query.lastPlan()).findAny().isPresent(), () -> {
+            return undoing(inner, () -> {
                 written(query.lastPlan()).forEach(owned::take);
                 transaction.beginParts(query.source().text(), execution);
                 PreparedQuery own = query.in(engine);
@@ -347,31 +361,18 @@ public final class Draft implements AutoCloseable {
         own.enter(transaction, execution);
         Execution inner = execution.inDraft();
         DraftStore.Mark before = mark();
-        List<BatchResult> results = undoing(inner, false, () -> own.executeEach(parameters, inner));
-        if (results.stream().anyMatch(BatchResult.Failed.class::isInstance)) {
-            restore(transaction.save(), before);
-            execution.blocks().rewind();
-            return null;
-        }
-        inner.warnings().forEach(execution::warn);
-        return results;
-    }
-
-    /** Executes a definition and takes it back, so that only its failure shows. */
-    public void rehearse(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        flush(execution);
-        DraftStore.Mark before = mark();
-        Savepoint checks = transaction.save();
-        store.setRehearsing(true);
         try {
-            if (execute(query, parameters, execution) instanceof Outcome.Rows rows) {
-                rows.cursor().close();
+            List<BatchResult> results = undoing(inner, () -> own.executeEach(parameters, inner));
+            if (results.stream().anyMatch(BatchResult.Failed.class::isInstance)) {
+                restore(transaction.save(), before);
+                execution.blocks().rewind();
+                return null;
             }
+            inner.warnings().forEach(execution::warn);
+            return results;
         } finally {
-            store.setRehearsing(false);
-            execution.forgetBlocks();
+            release(before);
         }
-        restore(checks, before);
     }
 
     private static void refuseFinal(Plan plan, SessionOptions options) {
@@ -396,9 +397,9 @@ public final class Draft implements AutoCloseable {
         }
     }
 
-    private <T> T undoing(Execution execution, boolean writesWhileReading, Supplier<T> work) {
+    private <T> T undoing(Execution execution, Supplier<T> work) {
         admit(execution);
-        store.serve(execution, writesWhileReading);
+
         Savepoint items = transaction.save();
         DraftStore.Mark before = store.mark();
         boolean isDone = false;
@@ -406,9 +407,11 @@ public final class Draft implements AutoCloseable {
             T result = execution.apply(work::get);
             isDone = true;
             return result;
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
+        } catch (StoreException | QueryException failure) {
+            QueryException cause = QueryException.ofEither(failure);
+            throw cause.code() == QueryErrorCode.OUTCOME_UNKNOWN ? interrupted(cause) : cause;
         } finally {
+            store.release(before);
             if (!isDone) {
                 restore(items, before);
             }
@@ -421,16 +424,15 @@ public final class Draft implements AutoCloseable {
         try {
             admit(execution);
             transaction.checkDeferred();
-            flush();
+            flush(execution);
             Commit commit = transaction.decision(token, isPrivate());
-            List<WriteRequest> definitions = store.definitionItems();
-            new DraftCommit(holds, store, execution)
-                    .run(verdict -> decide(commit, options, request -> {
-                        List<WriteRequest> writes = Stream.of(request.writes(), verdict, definitions)
-                                .flatMap(List::stream)
-                                .toList();
-                        return writes.isEmpty() ? null : new TransactWriteRequest(writes, token, request.reads());
-                    }));
+            Publication publication = publication();
+            if (publication != null) {
+                execution.report(new Execution.Progress("preparing the commit", 0, 0));
+            }
+            execution.checkRunning();
+            decide(commit, publication, token, options);
+            finish(publication, execution);
         } catch (StoreException failure) {
             throw QueryException.of(failure);
         } finally {
@@ -454,22 +456,66 @@ public final class Draft implements AutoCloseable {
                 .allMatch(name -> TemporarySchema.in(name) != null);
     }
 
+    private @Nullable Publication publication() {
+        try {
+            return store.publication();
+        } catch (StoreException failure) {
+            throw CommitFailures.isUnknown(failure) ? interrupted(QueryException.of(failure)) : failure;
+        }
+    }
+
     /** Either catalog may be the one that knows the schema for which a write was planned. */
-    private void decide(
-            Commit commit,
-            SessionOptions options,
-            Function<TransactWriteRequest, @Nullable TransactWriteRequest> withDraft) {
-        shared.send(
-                commit,
-                options,
-                (all, pause) -> commit.decide(new KindredSchemaStore(all, engine.catalog(), true), withDraft, pause));
+    private void decide(Commit commit, @Nullable Publication publication, RequestToken token, SessionOptions options) {
+        Function<TransactWriteRequest, @Nullable TransactWriteRequest> withDraft = request -> {
+            List<WriteRequest> writes = Stream.concat(request.writes().stream(), store.definitionItems().stream())
+                    .toList();
+            return writes.isEmpty() && publication == null
+                    ? null
+                    : new TransactWriteRequest(writes, token, request.reads()).publishing(publication);
+        };
+        try {
+            shared.send(
+                    commit,
+                    options,
+                    (all, pause) ->
+                            commit.decide(new KindredSchemaStore(all, engine.catalog(), true), withDraft, pause));
+        } catch (QueryException failure) {
+            if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN) {
+                throw failure;
+            }
+            Resolution outcome = CallLimit.none().apply(() -> shared.settle(token));
+            if (outcome != Resolution.COMMITTED) {
+                statement.checkRunning();
+                throw outcome == Resolution.UNKNOWN ? failure : interrupted(failure);
+            }
+        }
+    }
+
+    /** Lets the other clients in, and then waits for the engine. The commit stands, whatever fails here. */
+    private void finish(@Nullable Publication publication, Execution execution) {
+        try {
+            if (publication != null) {
+                holds.forget(publication);
+                execution.report(new Execution.Progress("committing", 0, 0));
+                shared.transactions().store().catalogWatch().publish();
+                shared.catalog().invalidateAll();
+                holds.close();
+                transaction.discard();
+            }
+            store.finish(execution);
+        } catch (StoreException | QueryException failure) {
+            execution.warn(new Execution.Warning(
+                    Execution.Warning.NOT_ATOMIC,
+                    "the transaction is committed, and the engine finishes its work on the tables by itself: "
+                            + failure.getMessage()));
+        }
     }
 
     /** Ends the transaction. The tables are free before its locks are, so that the next writer need not wait again. */
     @Override
     public void close() {
-        try (store) {
-            holds.close();
+        try (holds) {
+            store.close();
         } finally {
             transaction.discard();
         }

@@ -241,11 +241,11 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Ends the changes whose owners have died. */
     public ChangeRecovery recovery(Execution execution) {
-        return new ChangeRecovery(holds(null), execution);
+        return new ChangeRecovery(holds(transactions::newLocks), execution);
     }
 
     /** Holds no table yet. */
-    TableHolds holds(@Nullable Supplier<TransactionLocks> locks) {
+    TableHolds holds(Supplier<TransactionLocks> locks) {
         return new TableHolds(catalog, clock, workers, transactions, locks);
     }
 

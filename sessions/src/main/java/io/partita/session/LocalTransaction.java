@@ -199,8 +199,12 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public void save(int position) {
-        savepoints.subList(position, savepoints.size()).clear();
+        List<Saved> ended = savepoints.subList(position, savepoints.size());
         Draft known = draft;
+        if (known != null) {
+            ended.forEach(saved -> known.release(saved.draft()));
+        }
+        ended.clear();
         savepoints.add(new Saved(transaction.save(), known == null ? DraftStore.Mark.START : known.mark()));
         savedBytes = Transaction.heapBytesBetween(
                 savepoints.get(0).items(), savepoints.get(position).items());

@@ -2,7 +2,6 @@ package io.partita.engine.api;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import org.jspecify.annotations.Nullable;
 
 /** Opens stores of some kinds of location; found with {@link java.util.ServiceLoader}. */
 public interface ItemStoreProvider {
@@ -26,10 +25,5 @@ public interface ItemStoreProvider {
      */
     default ItemStore openReadOnly(StoreLocation.Directory location) {
         throw new StoreException(ErrorCode.NOT_SUPPORTED, "This provider does not open " + location.path());
-    }
-
-    /** Opens an empty store for passing data of any size, which is gone when it is closed. Returns null if this provider has none. */
-    default @Nullable ItemStore openScratch() {
-        return null;
     }
 }

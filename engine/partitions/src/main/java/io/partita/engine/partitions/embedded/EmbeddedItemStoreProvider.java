@@ -60,16 +60,6 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
         }
     }
 
-    @Override
-    public ItemStore openScratch() {
-        return EmbeddedStore.open(
-                OrderedStores.scratch(),
-                EmbeddedOptions.DEFAULT,
-                InstantSource.system(),
-                background("scratch"),
-                Runnable::run);
-    }
-
     private static EmbeddedOptions optionsOf(StoreLocation location, EmbeddedOptions options) {
         boolean throttles = location instanceof StoreLocation.Directory directory
                 ? directory.throttles()

@@ -11,6 +11,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
+import io.partita.engine.partitions.routing.DraftRecovery;
 import io.partita.engine.storage.OrderedStore;
 import java.util.List;
 import java.util.function.Supplier;
@@ -36,7 +37,9 @@ record ReserveGuard(ReplicationGroup group, OrderedStore store, Supplier<Catalog
                         && !(write instanceof ItemCommand.DeleteItem || write instanceof ItemCommand.CheckItem)
                 ? catalog.get().place(write.storageKey())
                 : null;
-        return place != null && !SystemTable.holdsDriverState(place.table().name());
+        return place != null
+                && !SystemTable.holdsDriverState(place.table().name())
+                && !place.table().name().equals(DraftRecovery.RECORDS);
     }
 
     @Override

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * it, so only one of them succeeds. Safe for any number of threads.
  */
 final class DraftRecords {
-    private static final String TABLE = Table.HIDDEN + "partita" + Table.HIDDEN + "drafts";
+    static final String TABLE = Table.HIDDEN + "partita" + Table.HIDDEN + "drafts";
     private static final String ID = "id";
     private static final String HEARTBEAT = "heartbeat";
     private static final String COMMITTED = "committed";

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public final class DraftRecovery {
     public static final Duration PAUSE = Duration.ofSeconds(1);
 
+    /** The table with the verdicts. */
+    public static final String RECORDS = DraftRecords.TABLE;
+
     private final Drafts drafts;
     private final Leases<String> leases;
     private final Set<String> abandoned = new HashSet<>();

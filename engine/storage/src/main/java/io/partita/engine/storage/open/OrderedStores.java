@@ -65,9 +65,4 @@ public final class OrderedStores {
         RocksLibrary.load();
         return RocksStore.openWorkingCopy(directory, budget);
     }
-
-    /** An empty store for passing data of any size, which is gone when it is closed. */
-    public static OrderedStore scratch() {
-        return new ScratchStore();
-    }
 }

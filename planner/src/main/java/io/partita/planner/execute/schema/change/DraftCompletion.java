@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the verdict of a draft. Any client can do it, also a second time. The journal goes when all tables are complete, or if the
+ * Carries out the verdict in a journal, which drivers and servers of release 0.5.0 write for a draft. Any client can do it, also a second time. The journal goes when all tables are complete, or if the
  * draft is given up. So a mark without its journal only has to be removed.
  */
 record DraftCompletion(ChangeContext context) {

@@ -1,17 +1,17 @@
 package io.partita.planner.execute.schema.change;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
-import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.SchemaAttempts;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TableSchema;
 import io.partita.planner.execute.access.Contention;
 import io.partita.planner.execute.access.Workers;
 import io.partita.planner.execute.query.read.ReadContext;
@@ -31,10 +31,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The leases by which a draft keeps all other writers from its tables. Each is an ordinary change that has done nothing, so any
@@ -46,24 +45,25 @@ public final class TableHolds implements AutoCloseable {
     private final InstantSource clock;
     private final Workers workers;
     private final Transactions transactions;
-    private final @Nullable Supplier<TransactionLocks> locks;
+    private final Supplier<TransactionLocks> locks;
     private final Map<String, ChangeLease> leases = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
     private final Runnable renewal = this::renew;
     private boolean isClosed;
+    private boolean isCommitting;
+    private volatile Runnable otherRenewal = () -> {};
 
     /**
      * Holds nothing yet.
      *
-     * @param locks of the draft's own transaction, with which it waits for others so that a deadlock shows. Null for a rehearsal, which
-     *     never commits and so holds up nobody
+     * @param locks of the draft's own transaction, with which it waits for others so that a deadlock shows.
      */
     public TableHolds(
             SqlCatalog catalog,
             InstantSource clock,
             Workers workers,
             Transactions transactions,
-            @Nullable Supplier<TransactionLocks> locks) {
+            Supplier<TransactionLocks> locks) {
         this.catalog = catalog;
         this.clock = clock;
         this.workers = workers;
@@ -77,14 +77,13 @@ public final class TableHolds implements AutoCloseable {
     }
 
     /**
-     * Refuses a table on which the user lacks a right. The store could say so only after the commit.
+     * Refuses a table on which the user lacks a right.  The store could say so only at the commit.
      *
      * @throws StoreException ACCESS_DENIED
      */
     public void requireOwner(String table) {
-        if (locks != null
-                && !GuardOwners.isGuardTable(table)
-                && catalog.rights(table).denied().contains(CallerRights.OWNING)) {
+        if (!GuardOwners.isGuardTable(table)
+                && catalog.rights(GuardOwners.original(table)).denied().contains(CallerRights.OWNING)) {
             throw new StoreException(
                     ErrorCode.ACCESS_DENIED,
                     "a transaction with definitions or very many rows needs the permissions to read, write, create, alter and drop all of \""
@@ -99,9 +98,7 @@ public final class TableHolds implements AutoCloseable {
 
     /** Takes a table after the transactions that have locked or written its rows have ended. Returns the table as it was just before. */
     public TableDescription take(String name, Execution execution) {
-        if (locks == null) {
-            return transactions.store().describeTable(name);
-        }
+
         requireOwner(name);
         Settling settling = new Settling(context(execution));
         locks.get().lockTable(new Lock(name, null, LockMode.EXCLUSIVE), new Contention(workers.pause(), execution));
@@ -141,38 +138,47 @@ public final class TableHolds implements AutoCloseable {
         return table.description();
     }
 
-    /** Whether the store is going to take a conversion of a held table. */
-    public boolean canConvert(String name) {
-        return locks == null
-                || with(
-                        name,
-                        lease -> lease.convert(
-                                Conversion.NONE,
-                                lease.steps(),
-                                lease.table().definition().schema(),
-                                false));
-    }
-
-    /** Ends the lease of a table with a record that follows from the table as it was taken. */
-    SqlTable handOver(String name, Function<SqlTable, TableSchema> record) {
-        return with(name, lease -> {
-            lease.end(record.apply(lease.table()), false);
-            leases.remove(name).close();
-            return lease.table();
-        });
-    }
-
-    private <T> T with(String name, Function<ChangeLease, T> action) {
+    /** Returns the schema versions of the held tables, by which the commit proves that it still has them. A renewal would change them, so none follows. */
+    public Map<String, Long> lastVersions() {
         return locked(() -> {
-            if (isClosed) {
-                throw lost(name);
-            }
-            try {
-                return action.apply(leases.get(name));
-            } catch (StoreException failure) {
-                throw leases.get(name).isLost() ? lost(name) : failure;
-            }
+            renewLeases();
+            isCommitting = true;
+            return Map.copyOf(Maps.transformValues(
+                    leases, lease -> lease.table().description().schemaStatus().version()));
         });
+    }
+
+    /** Forgets the leases that a commit has replaced together with their tables. */
+    public void forget(Publication publication) {
+        locked(() -> {
+            for (Publication.Replacement table : publication.tables()) {
+                try (ChangeLease lease = leases.remove(table.origin())) {
+                    if (lease != null) {
+                        lease.forget();
+                    }
+                }
+            }
+            return leases;
+        });
+    }
+
+    /** Renews something else together with the leases, until it is closed. */
+    public void renewAlso(Runnable other) {
+        otherRenewal = other;
+        locked(() -> {
+            if (!isClosed) {
+                transactions.locks().watch(renewal);
+            }
+            return leases;
+        });
+    }
+
+    public UUID randomUuid() {
+        return catalog.randomUuid();
+    }
+
+    public Contention waiting(Execution execution) {
+        return new Contention(workers.pause(), execution);
     }
 
     private static QueryException lost(String table) {
@@ -183,9 +189,13 @@ public final class TableHolds implements AutoCloseable {
     }
 
     private void renew() {
+        otherRenewal.run();
+        renewLeases();
+    }
 
+    private void renewLeases() {
         locked(() -> {
-            for (ChangeLease lease : leases.values()) {
+            for (ChangeLease lease : isCommitting ? List.<ChangeLease>of() : leases.values()) {
                 try {
                     lease.keep();
                 } catch (StoreException | QueryException lostOrUnreachable) {

@@ -10,8 +10,6 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.engine.api.table.TimeToLive;
-import io.partita.planner.execute.schema.change.DraftedTable;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.constraint.ShapeEncoding;
 import java.time.Instant;
@@ -39,48 +37,80 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
     /**
      * A table of the draft.
      *
-     * @param size that of its origin
-     * @param expiry of a new table
+     * @param origin the table as the draft has found it, or null for a new one
+     * @param fork null while the rows are those of the origin, and in an outline
      */
     record Slot(
-            DraftedTable table,
+            @Nullable TableDescription origin,
+            TableDefinition definition,
             Instant created,
             long schemaVersion,
-            TableDescription.Size size,
-            TimeToLive expiry,
-            DraftRows rows) {
+            @Nullable Fork fork) {
 
-        Slot with(DraftedTable next, DraftRows nextRows) {
-            boolean isSame = next.name().equals(table.name())
-                    && next.definition().schema().equals(table.definition().schema());
+        static Slot found(TableDescription table) {
             return new Slot(
-                    next,
-                    created,
-                    isSame ? schemaVersion : versionOf(next.definition(), created),
-                    next.isEmptied() ? TableDescription.Size.ZERO : size,
-                    expiry,
-                    nextRows);
+                    table,
+                    table.definition(),
+                    table.created(),
+                    table.schemaStatus().version(),
+                    null);
         }
 
-        static long versionOf(TableDefinition table, Instant created) {
+        static Slot created(TableDefinition table, Instant created, @Nullable Fork fork) {
+            return new Slot(null, table, created, versionOf(table, created), fork);
+        }
+
+        private static long versionOf(TableDefinition table, Instant created) {
             return SchemaEncoding.version(table.name(), "draft " + created, table.schema());
         }
 
-        /** The size is an estimate, because the draft's own rows may replace those of the origin. */
-        TableDescription description() {
-            TableDescription.Size own = rows.ownSize();
-            TableDescription.Size larger = own.items() > size.items() ? own : size;
+        String name() {
+            return definition.name();
+        }
+
+        @Nullable
+        String originName() {
+            return origin == null ? null : origin.name();
+        }
+
+        /** The name under which the engine has its rows; null in an outline. */
+        @Nullable
+        String stored() {
+            return fork == null ? originName() : fork.name;
+        }
+
+        boolean isRedefined() {
+            return origin == null || !origin.definition().equals(definition);
+        }
+
+        boolean isChanged() {
+            return isRedefined() || (fork != null && fork.lineage().anyMatch(each -> each.isChanged));
+        }
+
+        Slot with(TableDefinition next) {
+            boolean isSame = next.name().equals(name()) && next.schema().equals(definition.schema());
+            return new Slot(origin, next, created, isSame ? schemaVersion : versionOf(next, created), fork);
+        }
+
+        Slot with(Fork next) {
+            return new Slot(origin, definition, created, schemaVersion, next);
+        }
+
+        /** @param stored gives the sizes */
+        TableDescription description(@Nullable TableDescription stored) {
             return new TableDescription(
-                    table.definition(),
+                    definition,
                     TableDescription.Status.ACTIVE,
                     0,
                     created,
-                    larger,
-                    table.definition().indexes().stream()
-                            .collect(Collectors.toMap(
-                                    IndexDefinition::name,
-                                    index -> new TableDescription.IndexDescription(
-                                            TableDescription.Status.ACTIVE, larger))),
+                    stored == null ? TableDescription.Size.ZERO : stored.size(),
+                    stored != null
+                            ? stored.indexes()
+                            : definition.indexes().stream()
+                                    .collect(Collectors.toMap(
+                                            IndexDefinition::name,
+                                            index -> new TableDescription.IndexDescription(
+                                                    TableDescription.Status.ACTIVE, TableDescription.Size.ZERO))),
                     new TableDescription.SchemaStatus(schemaVersion, true, null));
         }
     }
@@ -89,9 +119,8 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
     record Edit(@Nullable Item before, @Nullable Item after) {}
 
     DraftState with(Slot slot) {
-        String origin = slot.table().origin();
-        return new DraftState(
-                tables.plus(slot.table().name(), slot), origin == null ? taken : taken.plus(origin), items);
+        String origin = slot.originName();
+        return new DraftState(tables.plus(slot.name(), slot), origin == null ? taken : taken.plus(origin), items);
     }
 
     DraftState without(String table) {
@@ -125,7 +154,7 @@ record DraftState(PMap<String, Slot> tables, PSet<String> taken, PMap<ItemId, Ed
         return AttributeValue.of(Map.of(
                 "tables",
                         AttributeValue.of(tables.values().stream()
-                                .map(slot -> ShapeEncoding.encode(slot.table().definition()))
+                                .map(slot -> ShapeEncoding.encode(slot.definition()))
                                 .toList()),
                 "taken",
                         AttributeValue.of(taken.stream()

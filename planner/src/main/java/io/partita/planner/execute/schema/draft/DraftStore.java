@@ -1,6 +1,7 @@
 package io.partita.planner.execute.schema.draft;
 
 import com.google.common.collect.Sets;
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.DatabaseSettings;
@@ -10,11 +11,10 @@ import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.backup.Backups;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.document.StoredMap;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.region.Regions;
@@ -34,39 +34,30 @@ import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactGetRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
-import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
-import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
-import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
-import io.partita.planner.execute.access.RowLog;
-import io.partita.planner.execute.schema.change.DraftCommit;
-import io.partita.planner.execute.schema.change.DraftedTable;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftState.Slot;
-import io.partita.planner.execute.write.transaction.ItemId;
-import io.partita.planner.execute.write.transaction.MergedWrite;
 import io.partita.planner.model.constraint.TableRules;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import io.partita.planner.model.session.SessionOptions;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -74,33 +65,33 @@ import org.jspecify.annotations.Nullable;
  * A store as one transaction sees it, with its own tables, views, types, sequences and rows laid over those of all clients. A query layer of its
  * own runs on it, so no definition knows of drafts. It does not extend a forwarding store, so that no call passes it by mistake.
  */
-public final class DraftStore implements ItemStore, DraftCommit.Content {
+public final class DraftStore implements ItemStore {
+    /** A first write of so many rows is worth asking whether their table is empty. */
+    private static final int LOAD_ROWS = 100;
 
     private final ItemStore base;
     private final DraftTables tables;
     private final DraftReads reads;
-    private final UndoLog undo;
-    private volatile boolean isRehearsing;
+    private final DefinitionEdits edits;
 
     /** A state to which the draft can return. */
     public static final class Mark {
+        public static final Mark START = new Mark(DraftState.EMPTY, Set.of());
 
-        public static final Mark START = new Mark(DraftState.EMPTY, 0);
+        final DraftState state;
+        final Set<Fork> forks;
 
-        private final DraftState state;
-        private final int writes;
-
-        private Mark(DraftState state, int writes) {
+        Mark(DraftState state, Set<Fork> forks) {
             this.state = state;
-            this.writes = writes;
+            this.forks = forks;
         }
     }
 
-    public DraftStore(ItemStore base, TableHolds holds, InstantSource clock) {
+    public DraftStore(ItemStore base, TableHolds holds) {
         this.base = base;
-        this.tables = new DraftTables(base, holds, clock);
+        this.tables = new DraftTables(base, holds);
         this.reads = new DraftReads(tables);
-        this.undo = new UndoLog(tables.scratch);
+        this.edits = new DefinitionEdits(tables, reads);
     }
 
     /** The refusal of a statement that no draft can keep. */
@@ -108,19 +99,9 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
         return DraftTables.refusal(change);
     }
 
-    /**
-     * Names the statement whose time-outs and limits hold from now on.
-     *
-     * @param writesWhileReading whether it writes rows into this store before it has read all that it needs
-     */
-    public void serve(Execution statement, boolean writesWhileReading) {
+    /** Names the statement whose time-outs and limits hold from now on. */
+    public void serve(Execution statement) {
         tables.serve(statement);
-        reads.setWriting(writesWhileReading);
-    }
-
-    /** While this is set, numbers come from its own copies of the sequences. */
-    public void setRehearsing(boolean rehearsing) {
-        isRehearsing = rehearsing;
     }
 
     /** The present and former names of the tables that it has created or held. The set is immutable. */
@@ -132,20 +113,21 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     /** Keeps the other writers from a table. */
     public void hold(String table) {
         if (!DraftTables.isShared(table)) {
-            reads.locked(() -> tables.take(table));
+            tables.locked(() -> tables.take(table));
         }
     }
 
+    /** Until the mark is released, the next change of a table makes a new fork of it. */
     public Mark mark() {
-        return new Mark(tables.state(), undo.size());
+        return tables.locked(tables::mark);
+    }
+
+    public void release(Mark mark) {
+        tables.locked(() -> tables.release(mark));
     }
 
     public void restore(Mark mark) {
-        reads.locked(() -> {
-            undo.undoAfter(mark.writes);
-            tables.set(mark.state, true);
-            return mark;
-        });
+        tables.locked(() -> tables.restore(mark));
     }
 
     /** Returns as much of its catalog as another process needs to bind statements. */
@@ -157,66 +139,23 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     public void imitate(StoredMap outline) {
         tables.imitate(DraftState.of(outline, table -> {
             TableRules.GuardTable guards = TableRules.of(table.schema()).guards();
-            return tables.empty(table, Instant.ofEpochMilli(guards == null ? 0 : guards.owner()));
+            return Slot.created(table, Instant.ofEpochMilli(guards == null ? 0 : guards.owner()), null);
         }));
     }
 
     /** The writes of its views, types and sequences, each on the condition that no other client has changed the item. */
     public List<WriteRequest> definitionItems() {
-        List<WriteRequest> writes = new ArrayList<>();
-        tables.state().items().forEach((id, edit) -> {
-            WriteOptions asRead = WriteOptions.onlyIf(MergedWrite.asRead(
-                    SystemTable.named(id.table()).definition().key(),
-                    edit.before(),
-                    Objects.requireNonNullElse(edit.before(), Item.EMPTY)
-                            .attributes()
-                            .keySet()));
-            if (!Objects.equals(edit.before(), edit.after())) {
-                writes.add(
-                        edit.after() == null
-                                ? new WriteRequest.Delete(id.table(), id.key(), asRead)
-                                : new WriteRequest.Put(id.table(), edit.after(), asRead));
-            }
-        });
-        return writes;
+        return edits.forCommit();
     }
 
-    @Override
-    public List<DraftedTable> tables() {
-        return tables.state().tables().values().stream().map(Slot::table).toList();
+    /** Returns what its commit does to tables, or null for nothing. Their holds are not renewed from now on. */
+    public @Nullable Publication publication() {
+        return tables.locked(tables::publication);
     }
 
-    @Override
-    public List<String> dropped() {
-        return List.copyOf(tables.state()
-                .taken()
-                .minusAll(tables().stream()
-                        .map(DraftedTable::origin)
-                        .filter(Objects::nonNull)
-                        .toList()));
-    }
-
-    @Override
-    public void drainRows(Consumer<List<RowLog.Image>> action) {
-        tables.state().tables().forEach((name, slot) -> drain(name, slot, action));
-        close();
-    }
-
-    /** A scan costs a fraction of the lookups, but loses the order of the writes, which a stream shows. */
-    private void drain(String name, Slot slot, Consumer<List<RowLog.Image>> action) {
-        DraftRows rows = slot.rows();
-        if (!slot.table().definition().settings().stream().isOn() && rows.areBulkOfPuts()) {
-            rows.scan(items -> action.accept(items.stream()
-                    .map(item -> new RowLog.Image(name, item, true))
-                    .toList()));
-            return;
-        }
-        undo.forEachKeys(rows, keys -> {
-            Map<PrimaryKey, Item> found = reads.locked(() -> rows.get(keys));
-            action.accept(keys.stream()
-                    .map(key -> RowLog.Image.of(name, rows.key(), key, found.get(key)))
-                    .toList());
-        });
+    /** Waits while the engine folds the rows of the committed draft into their tables. No other client waits for that. */
+    public void finish(Execution execution) {
+        tables.forks.end(execution);
     }
 
     @Override
@@ -257,40 +196,55 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public WriteResponse write(WriteRequest request) {
-        if (isRehearsing
-                && request instanceof WriteRequest.UpdateItem drawing
-                && drawing.table().equals(SystemTable.SEQUENCES.tableName())
-                && DraftWrites.bypasses(request, tables.state())) {
-            copySequence(drawing);
-        }
-        return DraftWrites.bypasses(request, tables.state())
-                ? base.write(request)
-                : writeEach(List.of(request)).get(0).response();
-    }
-
-    /** It reads the sequence by drawing no numbers, because the user may have no other right on it. */
-    private void copySequence(WriteRequest.UpdateItem drawing) {
-        Update none = new Update(drawing.update().actions().stream()
-                .<Update.Action>map(action -> new Update.Add(action.path(), AttributeValue.of(0)))
-                .toList());
-        Item sequence = base.write(new WriteRequest.UpdateItem(drawing.table(), drawing.key(), none, drawing.options()))
-                .attributes();
-        reads.locked(() -> {
-            tables.set(tables.state().with(new ItemId(drawing.table(), drawing.key()), sequence, sequence), false);
-            return drawing;
-        });
+        return edits.takes(request)
+                ? tables.locked(() -> edits.write(request))
+                : tables.forks.ask(() -> base.write(onForks(List.of(request)).get(0)));
     }
 
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
-        if (writes.stream().allMatch(write -> DraftWrites.bypasses(write, tables.state()))) {
-            return base.writeEach(writes);
+        if (writes.stream().anyMatch(edits::takes)) {
+            return ItemStore.super.writeEach(writes);
         }
         try {
-            return send(writes, false);
+            return base.writeEach(onForks(writes));
         } catch (StoreException failure) {
             return Collections.nCopies(writes.size(), new WriteOutcome.Failed(failure));
         }
+    }
+
+    /** Only the draft knows the versions of its schemas, so it checks them itself. */
+    private List<WriteRequest> onForks(List<WriteRequest> writes) {
+        Map<String, Optional<Slot>> slots = new HashMap<>();
+        List<WriteRequest> sent = new ArrayList<>(writes.size());
+        long bytes = 0;
+        for (WriteRequest write : writes) {
+            Slot slot = slots.computeIfAbsent(
+                            write.table(),
+                            table -> DraftTables.isShared(table)
+                                    ? Optional.empty()
+                                    : Optional.of(tables.locked(() -> forWriting(table, writes.size()))))
+                    .orElse(null);
+            long version = write.options().schemaVersion();
+            if (slot != null && version != 0 && version != slot.schemaVersion()) {
+                throw StoreException.schemaChanged(write.table());
+            }
+            bytes += slot == null ? 0 : write.writtenBytes();
+            sent.add(
+                    slot == null
+                            ? write
+                            : write.on(slot.stored(), write.options().withSchemaVersion(0)));
+        }
+        tables.spend(bytes);
+        return sent;
+    }
+
+    private Slot forWriting(String table, int rows) {
+        Slot slot = tables.forWriting(table);
+        if (rows >= LOAD_ROWS && !slot.fork().isProbed) {
+            tables.forks.detachIfEmpty(slot.fork());
+        }
+        return slot;
     }
 
     @Override
@@ -301,25 +255,32 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
-        return new TransactWriteResponse(send(request.writes(), true).stream()
-                .map(WriteOutcome::response)
-                .toList());
-    }
-
-    private List<WriteOutcome> send(List<WriteRequest> requests, boolean isAtomic) {
-        return reads.locked(() -> {
-            DraftWrites writes = new DraftWrites(tables, reads);
-            List<WriteOutcome> outcomes = writes.evaluate(requests);
-            if (isAtomic && outcomes.stream().anyMatch(WriteOutcome.Failed.class::isInstance)) {
+        if (request.writes().stream().noneMatch(edits::takes)) {
+            return tables.forks.ask(() -> base.transactWrite(request.withWrites(onForks(request.writes()))));
+        }
+        Mark before = mark();
+        try {
+            List<WriteOutcome> outcomes = writeEach(request.writes());
+            if (outcomes.stream().anyMatch(WriteOutcome.Failed.class::isInstance)) {
+                restore(before);
                 throw StoreException.cancelled(outcomes.stream()
                         .map(outcome -> outcome instanceof WriteOutcome.Failed failed
                                 ? new StoreException.Reason(failed.failure())
                                 : StoreException.Reason.NONE)
                         .toList());
             }
-            writes.keep(undo);
-            return outcomes;
-        });
+            return new TransactWriteResponse(
+                    outcomes.stream().map(WriteOutcome::response).toList());
+        } finally {
+            release(before);
+        }
+    }
+
+    @Override
+    public Consumed commit(TransactWriteRequest request) {
+        return request.writes().stream().anyMatch(edits::takes)
+                ? transactWrite(request).consumed()
+                : tables.forks.ask(() -> base.commit(request.withWrites(onForks(request.writes()))));
     }
 
     /** The draft holds whatever it writes, so each lock is free. */
@@ -330,22 +291,22 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public TableDescription createTable(TableDefinition definition) {
-        return reads.locked(() -> tables.create(definition));
+        return tables.locked(() -> tables.create(definition));
     }
 
     @Override
     public TableDescription describeTable(String table) {
-        return reads.locked(() -> tables.describe(table));
+        return tables.locked(() -> tables.describe(table));
     }
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
-        return reads.locked(() -> tables.update(update));
+        return tables.locked(() -> tables.update(update));
     }
 
     @Override
     public void deleteTable(String table) {
-        reads.locked(() -> {
+        tables.locked(() -> {
             tables.drop(table);
             return table;
         });
@@ -393,14 +354,14 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     /** The name under which all clients know a table; empty for a new one. */
     private Optional<String> origin(String table) {
         Slot slot = tables.state().find(table);
-        return Optional.ofNullable(slot == null ? table : slot.table().origin());
+        return Optional.ofNullable(slot == null ? table : slot.originName());
     }
 
     @Override
     public TimeToLive timeToLive(String table) {
-        return origin(table)
-                .map(base::timeToLive)
-                .orElseGet(() -> tables.state().find(table).expiry());
+        Slot slot = tables.state().find(table);
+        String stored = slot == null ? table : slot.stored();
+        return stored == null ? TimeToLive.NONE : base.timeToLive(stored);
     }
 
     @Override
@@ -412,8 +373,10 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
     public @Nullable TableStatistics statistics(StatisticsRequest request) {
         Slot slot = tables.state().find(request.table());
         return slot == null
-                        || (request.table().equals(slot.table().source())
-                                && slot.table().conversion().equals(Conversion.NONE))
+                        || (request.table().equals(slot.originName())
+                                && slot.definition()
+                                        .columns()
+                                        .equals(slot.origin().definition().columns()))
                 ? base.statistics(request)
                 : ItemStore.super.statistics(request);
     }
@@ -460,7 +423,14 @@ public final class DraftStore implements ItemStore, DraftCommit.Content {
 
     @Override
     public void close() {
-        tables.scratch.close();
+        try {
+            CallLimit.none().apply(() -> {
+                finish(Execution.of(SessionOptions.DEFAULT));
+                return this;
+            });
+        } catch (StoreException | QueryException unreachable) {
+            // The engine drops the draft when its lease has expired.
+        }
     }
 
     @Override

@@ -2,19 +2,18 @@ package io.partita.planner.execute.schema.draft;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.capacity.CapacityChange;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.api.table.Conversion;
-import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.api.validation.TableValidation;
-import io.partita.planner.execute.schema.change.DraftedTable;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.draft.DraftState.Slot;
 import io.partita.planner.model.constraint.TableRules;
@@ -22,32 +21,42 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Creates, changes and drops the tables of a draft. It takes a table from the other writers before it first changes it. One thread at a time changes it. */
 final class DraftTables {
 
     final ItemStore base;
-    final Scratch scratch = new Scratch();
+    final DraftForks forks;
 
     private final TableHolds holds;
-    private final InstantSource clock;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    /** The marks to which the draft may still return. Their forks must stay as they are. */
+    private final List<DraftStore.Mark> marks = new ArrayList<>();
 
     private final AtomicLong version = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
     private volatile DraftState state = DraftState.EMPTY;
     private volatile Execution execution = Execution.of(SessionOptions.DEFAULT);
-    private long lastCreated;
+
     private volatile boolean isImitation;
 
-    DraftTables(ItemStore base, TableHolds holds, InstantSource clock) {
+    DraftTables(ItemStore base, TableHolds holds) {
         this.base = base;
         this.holds = holds;
-        this.clock = clock;
+        this.forks = new DraftForks(base, holds);
     }
 
     DraftState state() {
@@ -74,9 +83,47 @@ final class DraftTables {
         execution = statement;
     }
 
-    void spend(long bytes) {
+    /** Counts what is written into forks, and refuses it beyond the limit of the session. */
+    void spend(long more) {
         SessionOptions options = execution.options();
-        scratch.spend(bytes, Math.max(options.work().maxSpillBytes(), options.maxIntermediateBytes()));
+        long limit = Math.max(options.work().maxSpillBytes(), options.maxIntermediateBytes());
+        if (bytes.addAndGet(more) > limit) {
+            bytes.addAndGet(-more);
+            throw new QueryException(
+                    QueryErrorCode.SPILL_EXCEEDED,
+                    "the uncommitted rows of the transaction need more than " + limit
+                            + " bytes; raise maxSpillBytes, or commit after fewer rows");
+        }
+    }
+
+    <T> T locked(Supplier<T> action) {
+        lock.lock();
+        try {
+            return action.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    DraftStore.Mark mark() {
+        DraftStore.Mark mark = new DraftStore.Mark(state, forks.all());
+        marks.add(mark);
+        return mark;
+    }
+
+    boolean release(DraftStore.Mark mark) {
+        return marks.remove(mark);
+    }
+
+    DraftState restore(DraftStore.Mark mark) {
+        set(mark.state, true);
+        forks.retain(mark.forks);
+        return state;
+    }
+
+    private boolean isSaved(Fork fork) {
+        return marks.stream()
+                .anyMatch(mark -> mark.state.tables().values().stream().anyMatch(slot -> fork.equals(slot.fork())));
     }
 
     /** Whether a table is one of the driver's own, which no draft can hold. */
@@ -88,7 +135,8 @@ final class DraftTables {
     TableDescription describe(String name) {
         Slot slot = state.find(name);
         if (slot != null) {
-            return slot.description();
+            return slot.description(
+                    slot.fork() == null ? slot.origin() : forks.ask(() -> base.describeTable(slot.stored())));
         }
         TableDescription table = base.describeTable(name);
         if (table.definition().schema().isInCommit()) {
@@ -111,7 +159,7 @@ final class DraftTables {
                 new TableDescription.SchemaStatus(status.version(), status.guardsWrites(), status.fault()));
     }
 
-    /** Returns a table that the draft may change. Guards need no hold of their own. */
+    /** Returns a table that the draft may change. Guards have no hold, so their fork keeps other writers away. A temporary table has no other writers. */
     Slot take(String name) {
         Slot slot = state.find(name);
         if (slot != null) {
@@ -120,14 +168,100 @@ final class DraftTables {
             throw refusal("a change of " + name);
         }
         TableDescription known = describe(name);
-        TableDescription found = GuardOwners.isGuardTable(name) ? known : holds.take(name, execution);
-        DraftedTable table = DraftedTable.of(name, found.definition());
-        return put(new Slot(
-                table, found.created(), found.schemaStatus().version(), found.size(), TimeToLive.NONE, rowsOf(table)));
+        TableDescription found = GuardOwners.isGuardTable(name) || TemporarySchema.in(name) != null
+                ? known
+                : holds.take(name, execution);
+        Slot taken = put(Slot.found(found));
+        return GuardOwners.isGuardTable(name) ? synced(taken) : taken;
     }
 
-    private DraftRows rowsOf(DraftedTable table) {
-        return new DraftRows(base, scratch, this::spend, table);
+    /** Returns a table whose fork has its schema. Changes of the schema alone reach the engine only then. */
+    private Slot synced(Slot slot) {
+        Slot forked = slot.fork() == null ? replace(slot.with(forks.of(slot.originName(), execution))) : slot;
+        TableSchema schema = slot.definition().schema();
+        if (!schema.equals(Objects.requireNonNullElse(
+                forked.fork().schema, forked.fork().description.definition().schema()))) {
+            forks.alter(forked.fork(), schema, null);
+        }
+        return forked;
+    }
+
+    private Slot replace(Slot slot) {
+        set(state.with(slot), false);
+        return slot;
+    }
+
+    /** The engine takes the rights on guards from the schema of their table, and answers for some of them from its indexes. */
+    private void syncOwners(String name) {
+        if (GuardOwners.isGuardTable(name) && !isImitation) {
+            state.tables().values().stream()
+                    .filter(slot -> slot.fork() != null || slot.isRedefined())
+                    .forEach(this::synced);
+        }
+    }
+
+    /** Returns the name under which the engine has the rows of a table, or null if an outline has no rows. */
+    @Nullable
+    String forReading(String name) {
+        return state.find(name) == null
+                ? name
+                : locked(() -> {
+                            syncOwners(name);
+                            return state.find(name);
+                        })
+                        .stored();
+    }
+
+    /** Returns a table whose rows and indexes may be changed, because no savepoint needs its fork. */
+    Slot forWriting(String name) {
+        Slot unused = take(name);
+        syncOwners(name);
+        Slot slot = state.find(name);
+        // A stream gets the rows that are folded into its table, so a new table with one takes none itself.
+        if (slot.fork() != null
+                && (isSaved(slot.fork())
+                        || (slot.origin() == null
+                                && slot.fork().source == null
+                                && slot.definition().settings().stream().isOn()))) {
+            slot = replace(slot.with(forks.of(slot.fork(), this::isSaved, execution)));
+        }
+        slot = synced(slot);
+        slot.fork().isChanged = true;
+        return slot;
+    }
+
+    /** Returns what the commit does to the catalog, or null for nothing. */
+    @Nullable
+    Publication publication() {
+        List<Slot> changed = state.tables().values().stream()
+                .filter(Slot::isChanged)
+                .map(this::synced)
+                .toList();
+        Set<String> dropped = new TreeSet<>(state.taken());
+        state.tables().values().stream()
+                .map(Slot::originName)
+                .filter(Objects::nonNull)
+                .forEach(dropped::remove);
+        if (changed.isEmpty() && dropped.isEmpty()) {
+            return null;
+        }
+        String draft = forks.begin();
+        Map<String, Long> versions = holds.lastVersions();
+        return new Publication(
+                draft,
+                Stream.concat(
+                                changed.stream()
+                                        .map(slot -> new Publication.Replacement(
+                                                slot.originName(),
+                                                slot.origin() == null
+                                                        ? 0
+                                                        : versions.getOrDefault(slot.originName(), 0L),
+                                                slot.stored(),
+                                                slot.name())),
+                                dropped.stream()
+                                        .map(name -> new Publication.Replacement(
+                                                name, versions.getOrDefault(name, 0L), null, name)))
+                        .toList());
     }
 
     private Slot put(Slot slot) {
@@ -141,19 +275,9 @@ final class DraftTables {
         }
         TableValidation.check(definition);
         requireFree(definition.name());
-        lastCreated = Math.max(lastCreated + 1, clock.millis());
-        return put(empty(definition, Instant.ofEpochMilli(lastCreated))).description();
-    }
-
-    Slot empty(TableDefinition definition, Instant created) {
-        DraftedTable table = DraftedTable.of(null, definition);
-        return new Slot(
-                table,
-                created,
-                Slot.versionOf(definition, created),
-                TableDescription.Size.ZERO,
-                TimeToLive.NONE,
-                rowsOf(table));
+        syncOwners(definition.name());
+        Fork fork = forks.create(definition);
+        return put(Slot.created(definition, fork.description.created(), fork)).description(fork.description);
     }
 
     /** The name of a guard table is random. */
@@ -177,7 +301,7 @@ final class DraftTables {
     }
 
     void drop(String name) {
-        if (take(name).table().definition().settings().deletionProtected()) {
+        if (take(name).definition().settings().deletionProtected()) {
             throw StoreException.validation(
                     "Table " + name + " is protected against deletion; disable deletion protection first");
         }
@@ -187,64 +311,55 @@ final class DraftTables {
     TableDescription update(TableUpdate update) {
         Slot next = updated(take(update.table()), update);
         set(state.without(update.table()).with(next), true);
-        return next.description();
+        return describe(next.name());
     }
 
     private Slot updated(Slot slot, TableUpdate update) {
-        DraftedTable table = slot.table();
-        List<IndexDefinition> indexes = new ArrayList<>(table.definition().indexes());
         if (update instanceof TableUpdate.Alter alter && alter.otherTags() == null) {
             return altered(slot, alter);
         } else if (update instanceof TableUpdate.Truncate) {
-            return slot.with(table.emptied(), rowsOf(table.emptied()));
-        } else if (update instanceof TableUpdate.SwitchTimeToLive expiry && table.origin() == null) {
-            return new Slot(
-                    table,
-                    slot.created(),
-                    slot.schemaVersion(),
-                    slot.size(),
-                    new TimeToLive(expiry.isEnabled() ? expiry.attribute() : null, slot.created()),
-                    slot.rows());
+            return reshaped(slot, TableUpdate.Truncate::new);
+        } else if (update instanceof TableUpdate.SwitchTimeToLive expiry && slot.origin() == null) {
+            return reshaped(
+                    slot, fork -> new TableUpdate.SwitchTimeToLive(fork, expiry.attribute(), expiry.isEnabled()));
         } else if (update instanceof TableUpdate.AddIndex add && add.capacity().equals(CapacityChange.NONE)) {
-            indexes.add(add.index());
+            return reshaped(slot, fork -> new TableUpdate.AddIndex(fork, add.index()));
         } else if (update instanceof TableUpdate.DropIndex drop) {
-            indexes.removeIf(index -> index.name().equals(drop.index()));
-        } else {
-            throw refusal("a change of the capacity, the stream or the ttl of \"" + table.name() + '"');
+            return reshaped(slot, fork -> new TableUpdate.DropIndex(fork, drop.index()));
         }
-        return slot.with(table.with(table.definition().withIndexes(indexes)), slot.rows());
+        throw refusal("a change of the capacity, the stream or the ttl of \"" + slot.name() + '"');
     }
 
-    private Slot altered(Slot slot, TableUpdate.Alter alter) {
-        DraftedTable table = slot.table();
-        if (alter.version() != slot.schemaVersion()) {
-            throw StoreException.schemaChanged(table.name());
-        } else if (!alter.name().equals(table.name())) {
+    private Slot reshaped(Slot before, Function<String, TableUpdate> update) {
+        Slot slot = forWriting(before.name());
+        Fork fork = slot.fork();
+        fork.description = forks.ask(() -> base.updateTable(update.apply(fork.name)));
+        return slot.with(
+                slot.definition().withIndexes(fork.description.definition().indexes()));
+    }
+
+    private Slot altered(Slot before, TableUpdate.Alter alter) {
+        if (alter.version() != before.schemaVersion()) {
+            throw StoreException.schemaChanged(before.name());
+        } else if (!alter.name().equals(before.name())) {
             requireFree(alter.name());
-            Stream.of(SystemTable.NEXT, SystemTable.FORMER)
-                    .forEach(prefix -> holds.requireOwner(prefix + alter.name()));
-            if (table.origin() != null
-                    && (!table.definition().settings().policies().isEmpty()
-                            || !base.attachments(table.origin()).isEmpty())) {
+            if (before.origin() != null
+                    && (!before.definition().settings().policies().isEmpty()
+                            || !base.attachments(before.originName()).isEmpty())) {
                 throw refusal("the renaming of a table with a resource policy");
             }
         }
         TableValidation.check(alter.schema());
         Conversion conversion = alter.conversion();
-        DraftedTable next = conversion == null ? table : table.converted(conversion);
-        if (conversion != null
-                && !(conversion.keepsPlacesIn(table.definition())
-                        && !conversion.renamesKeyOf(table.definition())
-                        && next.conversion().isShort()
-                        && (table.origin() == null || holds.canConvert(table.origin())))) {
-            throw new StoreException(ErrorCode.NOT_SUPPORTED, "The rows of " + table.name() + " have to be rewritten");
+        TableDefinition next = (conversion == null ? before.definition() : conversion.apply(before.definition()))
+                .withName(alter.name())
+                .withSchema(alter.schema());
+        Slot slot = conversion == null ? before : forWriting(before.name());
+        if (conversion != null) {
+            forks.alter(slot.fork(), alter.schema(), conversion);
         }
-        next = next.with(next.definition().withName(alter.name()).withSchema(alter.schema()));
-        return slot.with(
-                next,
-                conversion == null || conversion.equals(Conversion.NONE)
-                        ? slot.rows()
-                        : slot.rows().converted(next, conversion));
+        TableValidation.check(next);
+        return slot.with(next);
     }
 
     static QueryException refusal(String change) {

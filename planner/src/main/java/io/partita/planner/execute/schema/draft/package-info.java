@@ -1,5 +1,5 @@
 /**
- * The private layer in which a transaction keeps its definitions, and the rows that outgrow its memory.
+ * The catalog of a transaction with definitions or very many rows, and the forks in which the engine keeps its tables.
  *
  * <p>Start at {@link io.partita.planner.execute.schema.draft.DraftStore}.
  */
