@@ -19,6 +19,7 @@ import io.partita.planner.bind.definition.TableDraft.Slot;
 import io.partita.planner.bind.expression.ColumnScope;
 import io.partita.planner.bind.expression.ExpressionBinder;
 import io.partita.planner.bind.expression.ResolvedType;
+import io.partita.planner.bind.expression.StoredExpressions;
 import io.partita.planner.bind.write.DefaultBinder;
 import io.partita.planner.model.catalog.Sequence;
 import io.partita.planner.model.catalog.SqlCatalog;
@@ -268,7 +269,7 @@ final class ColumnAlterations {
                 && !getsZone
                 && !losesZone
                 && keepsUserType
-                && !changesRules(old, changed)) {
+                && !changesRules(slot, changed)) {
             slot.definition = changed;
             return;
         } else if (!draft.isSqlTable() && draft.key.contains(slot.name())) {
@@ -303,10 +304,10 @@ final class ColumnAlterations {
         indexes.layOutAgain(slot.name());
     }
 
-    /** Whether a rule may give another result for the same values. In edition 3, the text of a decimal shows its scale. */
-    private boolean changesRules(ColumnDefinition old, ColumnDefinition changed) {
+    /** Whether a rule gives another result for the same values, as when the text of a decimal shows its scale. */
+    private boolean changesRules(Slot slot, ColumnDefinition changed) {
+        ColumnDefinition old = slot.definition;
         if (!draft.isSqlTable()
-                || !draft.binding.hasOnSqlTables(Meaning.MATCHED_TYPES)
                 || old.type() != AttributeType.N
                 || ValueForm.of(SqlType.NUMBER, old.typeName()).scale()
                         == ValueForm.of(SqlType.NUMBER, changed.typeName()).scale()) {
@@ -317,10 +318,15 @@ final class ColumnAlterations {
             rules.add(text);
             return text;
         });
+        slot.definition = changed;
+        ColumnScope widened = draft.scope();
+        slot.definition = old;
+        StoredExpressions stored = new StoredExpressions(draft.binding, draft.scope());
         return rules.stream()
                 .anyMatch(text -> RuleText.columns(text).contains(old.name())
                         && RuleText.parse(text) instanceof Expression.FunctionCall call
-                        && RuleText.isSwitch(call));
+                        && RuleText.isSwitch(call)
+                        && !stored.keepsMeaning(call, widened));
     }
 
     /** The column keeps its identity if it is declared with one again. */

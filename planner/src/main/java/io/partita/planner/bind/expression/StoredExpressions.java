@@ -7,6 +7,7 @@ import io.partita.planner.bind.context.Binding;
 import io.partita.planner.bind.context.Literals;
 import io.partita.planner.bind.context.ParameterSlots;
 import io.partita.planner.model.constraint.RuleText;
+import io.partita.planner.model.dialect.DecimalOperator;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.Row;
@@ -54,29 +55,41 @@ public record StoredExpressions(Binding binding, @Nullable Scope scope) {
         return Expression.FunctionCall.of(new Identifier(name, false, at), List.of(written), at);
     }
 
-    private boolean isReadAs(Expression stored, Scalar meant) {
+    /** Whether a stored expression means the same for columns of other scales. */
+    public boolean keepsMeaning(Expression stored, Scope widened) {
+        // Editions 1 and 2 accept that a quotient or a root, which has at least 16 digits, may get further ones.
+        return areAlike(
+                read(stored, scope), read(stored, widened), binding.options().hasOnSqlTables(Meaning.MATCHED_TYPES));
+    }
+
+    private Scalar read(Expression stored, @Nullable Scope columns) {
         Binding reader = new Binding(
                 binding.text(),
                 binding.catalog(),
                 binding.options().withDialect(Dialect.SQL).withEdition(1),
                 new ParameterSlots(),
                 Literals.FIXED);
+        return new ExpressionBinder(reader, columns).bind(stored);
+    }
+
+    private boolean isReadAs(Expression stored, Scalar meant) {
         try {
-            return areAlike(meant, new ExpressionBinder(reader, scope).bind(stored));
+            return areAlike(meant, read(stored, scope), true);
         } catch (QueryException refused) {
             return false;
         }
     }
 
-    private static boolean areAlike(Scalar left, Scalar right) {
+    private static boolean areAlike(Scalar left, Scalar right, boolean countsDigits) {
         if (left instanceof Scalar.Constant json && json.type() == SqlType.JSON && right.isConstant()) {
             return json.value().equals(right.evaluate(Row.EMPTY, Arguments.NONE));
         } else if (left instanceof Scalar.Call one && right instanceof Scalar.Call two) {
+            int ignored = !countsDigits && one.function() instanceof DecimalOperator ? 1 : 0;
             return one.function().symbol().equals(two.function().symbol())
                     && one.operands().size() == two.operands().size()
-                    && IntStream.range(0, one.operands().size())
+                    && IntStream.range(0, one.operands().size() - ignored)
                             .allMatch(place -> areAlike(
-                                    one.operands().get(place), two.operands().get(place)));
+                                    one.operands().get(place), two.operands().get(place), countsDigits));
         }
         return (left instanceof Scalar.Constant one && right instanceof Scalar.Constant two)
                 ? one.value().equals(two.value())

@@ -99,7 +99,9 @@ public final class ViewBinder {
                 throw new QueryException(
                         QueryErrorCode.UNKNOWN_COLUMN, view.fault() + "; replace it with CREATE OR REPLACE VIEW");
             }
-            return queries.bind(view.name(), parse(view), names(view), binding.within(view, hints));
+            Binding inner = binding.within(view, hints);
+            return binding.names()
+                    .inView(inner.options(), () -> queries.bind(view.name(), parse(view), names(view), inner));
         } catch (QueryException refused) {
             boolean isOfViews = refused.code() == QueryErrorCode.INVALID_DEFINITION;
             String message = String.valueOf(refused.getMessage());

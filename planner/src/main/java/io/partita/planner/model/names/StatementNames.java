@@ -47,8 +47,8 @@ public final class StatementNames {
     private static final int MOST_REPORTED = 100;
 
     private final TableSamples samples;
-    private final boolean closesSqlTables;
-    private final boolean followsTables;
+    private boolean closesSqlTables;
+    private boolean followsTables;
     private boolean hasSqlTable;
     private boolean hasDocumentTable;
     private final boolean jsonHasArrows;
@@ -209,6 +209,20 @@ public final class StatementNames {
         T bound = binder.get();
         meansUnseenRow = before;
         return bound;
+    }
+
+    /** Binds the text of a view. A stricter reader refuses no name that the dialect and the edition of the view allow. */
+    public <T> T inView(SessionOptions ofView, Supplier<T> binder) {
+        boolean closed = closesSqlTables;
+        boolean followed = followsTables;
+        closesSqlTables &= ofView.hasOnSqlTables(Meaning.DECLARED_NAMES);
+        followsTables |= !ofView.has(Meaning.DECLARED_NAMES);
+        try {
+            return binder.get();
+        } finally {
+            closesSqlTables = closed;
+            followsTables = followed;
+        }
     }
 
     /** Records that the statement reads or writes a table. */

@@ -16,6 +16,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,6 +166,63 @@ class EngineDefaultsTest {
                     "INSERT INTO bills (id, fee, tip) VALUES (1, 2.5, 2.5)",
                     "CREATE INDEX ON bills (FEE, LOWER(bills.shown)) INCLUDE (ID)");
             assertThat(Answers.attempt(connection, statement)).startsWith("!" + state);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', quoteCharacter = '"', textBlock = """
+        edition=3; edition=2; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
+        edition=3; edition=1; x TEXT GENERATED ALWAYS AS (CAST(fee * id AS TEXT)) STORED; !2BP01
+        edition=3; edition=2; x TEXT GENERATED ALWAYS AS (CASE WHEN id > 0 THEN CONCAT(fee, 'E') END) STORED; !2BP01
+        edition=3; edition=2; CHECK (LENGTH('' || fee) < 5); !23514
+        edition=2&dialect=postgresql; edition=2; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; !2BP01
+        edition=2; edition=3; x TEXT GENERATED ALWAYS AS ('E' || fee) STORED; #0
+        edition=2&dialect=postgresql; edition=2&dialect=postgresql; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
+        edition=2&dialect=postgresql; edition=3; x DECIMAL(9, 2) GENERATED ALWAYS AS (id * fee) STORED; #0
+        edition=1&dialect=postgresql; edition=1; x DECIMAL(9, 2) GENERATED ALWAYS AS (ROUND(fee / id, 1) + ABS(-fee) % 2) STORED; #0
+        edition=1&dialect=postgresql; edition=1; x DECIMAL(9, 2) GENERATED ALWAYS AS (CASE WHEN fee IN (1, 2) OR fee > id / 2 THEN COALESCE(fee, 0) * 1.10 ELSE GREATEST(fee, 1)::INT END) STORED; #0
+        """)
+    void theRuleDecidesWhetherAWiderScaleChangesIt(String creating, String altering, String rule, String outcome)
+            throws SQLException {
+        String url = "jdbc:partita:mem:" + UUID.randomUUID() + "?";
+        try (Connection creator = DriverManager.getConnection(url + creating);
+                Connection other = DriverManager.getConnection(url + altering)) {
+            Answers.run(
+                    creator,
+                    "CREATE TABLE bills (id INT PRIMARY KEY, fee DECIMAL(6, 2), " + rule + ")",
+                    "INSERT INTO bills (id, fee) VALUES (1, 2.5)");
+            assertThat(Answers.attempt(other, "ALTER TABLE bills ALTER fee TYPE DECIMAL(7, 3)"))
+                    .startsWith(outcome);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+        SELECT id, rare FROM plain; 1 null
+        SELECT * FROM plain WHERE rare IS NULL; 1 null
+        SELECT * FROM joined; 1 null
+        SELECT n FROM counted; 0
+        SELECT rare FROM newer; null
+        DELETE FROM things WHERE id IN (SELECT n FROM counted); !42703
+        SELECT rare FROM things; !42703
+        SELECT t.rare FROM plain p JOIN things t ON t.id = p.id; !42703
+        SELECT other FROM whole; !42703
+        CREATE VIEW wrong AS SELECT rare FROM things; !42703
+        """)
+    void aViewKeepsTheNamesOfItsEdition(String statement, String outcome) throws SQLException {
+        try (Connection connection = connect("")) {
+            Answers.run(
+                    connection,
+                    "SET edition = 2",
+                    "CREATE TABLE things (id INT PRIMARY KEY)",
+                    "INSERT INTO things VALUES (1)",
+                    "CREATE VIEW plain AS SELECT id, rare FROM things",
+                    "CREATE VIEW whole AS SELECT * FROM things",
+                    "CREATE VIEW joined AS SELECT a.id, b.rare.part FROM things a JOIN things b ON a.id = b.id",
+                    "CREATE VIEW counted AS SELECT COUNT(rare) AS n FROM things",
+                    "SET edition = 3",
+                    "CREATE VIEW newer AS SELECT rare FROM plain");
+            assertThat(Answers.attempt(connection, statement)).startsWith(outcome);
         }
     }
 }
