@@ -5,6 +5,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.scope.PrefixedStore;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -144,6 +146,22 @@ final class GateCatalog {
                 new CatalogTexts(binding)::defaultsOf,
                 new ReadContext(store, workers, new Arguments(List.of(), clock.instant(), ZoneOffset.UTC), execution),
                 binding.randomUuid().getLeastSignificantBits());
+    }
+
+    /**
+     * Answers a request with stored names.
+     *
+     * @throws UnsettledTable if the child has to be settled first
+     */
+    Children children(ChildrenRequest request) {
+        if (!request.table().startsWith(prefix) || !request.parent().startsWith(prefix)) {
+            return Children.NONE;
+        }
+        SqlTable parent = find(request.parent().substring(prefix.length()));
+        SqlTable child = writable(request.table().substring(prefix.length()));
+        return parent == null || child == null
+                ? Children.NONE
+                : begin(parent, this::find).children(child, parent, request.key());
     }
 
     /** The parents of a table that know of its foreign keys, or are gone. Only a user with rights on a parent can tell it. */

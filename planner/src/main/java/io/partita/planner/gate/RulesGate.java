@@ -5,6 +5,8 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.Gate;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
@@ -64,6 +66,11 @@ final class RulesGate implements Gate {
     @Override
     public TransactWriteResponse transactWrite(TransactWriteRequest request) {
         return new TransactWriteResponse(new Passage(Kind.TRANSACTION).together(request, true));
+    }
+
+    @Override
+    public Children children(ChildrenRequest request) {
+        return new Passage(Kind.INDEPENDENT).children(request);
     }
 
     @Override
@@ -132,6 +139,23 @@ final class RulesGate implements Gate {
                         if (!attempt.isLost() || !repeats || !contention.pause()) {
                             throw failure;
                         }
+                    }
+                }
+            } catch (QueryException failure) {
+                throw GateAttempt.inWordsOfProtocol(failure);
+            }
+        }
+
+        Children children(ChildrenRequest request) {
+            TableDefinition child = GatedTables.find(store, request.table());
+            try {
+                while (true) {
+                    try {
+                        return child == null
+                                ? Children.NONE
+                                : catalog(GatedTables.prefix(child)).children(request);
+                    } catch (UnsettledTable met) {
+                        settle(met);
                     }
                 }
             } catch (QueryException failure) {

@@ -14,6 +14,8 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
@@ -217,6 +219,11 @@ public abstract class ForwardingStore implements ItemStore {
     @Override
     public DatabaseSettings databaseSettings(String tablePrefix) {
         return delegate.databaseSettings(tablePrefix);
+    }
+
+    @Override
+    public Children children(ChildrenRequest request) {
+        return delegate.children(request);
     }
 
     @Override

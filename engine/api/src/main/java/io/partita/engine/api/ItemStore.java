@@ -17,6 +17,8 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
@@ -287,6 +289,11 @@ public interface ItemStore extends AutoCloseable {
     /** The settings of the database whose tables have a prefix. Every caller may know them, and they cost no capacity. */
     default DatabaseSettings databaseSettings(String tablePrefix) {
         return DatabaseSettings.OF_OTHER_STORE;
+    }
+
+    /** What a Partita server shows of a child table to a caller who may not read its schema record. Other stores show nothing. */
+    default Children children(ChildrenRequest request) {
+        return Children.NONE;
     }
 
     /** Those items of a table of views that a Partita server shows to a caller who may not scan it. */

@@ -16,6 +16,8 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
@@ -251,6 +253,11 @@ final class RemoteStore implements ItemStore, SessionDialler {
     @Override
     public DatabaseSettings databaseSettings(String tablePrefix) {
         return tables.databaseSettings(tablePrefix);
+    }
+
+    @Override
+    public Children children(ChildrenRequest request) {
+        return tables.children(request);
     }
 
     @Override

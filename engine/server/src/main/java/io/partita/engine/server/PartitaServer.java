@@ -8,6 +8,7 @@ import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.api.scope.TemporarySweep;
 import io.partita.engine.api.session.SessionHost;
 import io.partita.engine.api.session.SessionService;
+import io.partita.engine.server.access.DescribeChildren;
 import io.partita.engine.server.access.ResourceAuthentication;
 import io.partita.engine.server.backup.BackupOperations;
 import io.partita.engine.server.call.MissingOperation;
@@ -148,6 +149,7 @@ public final class PartitaServer implements AutoCloseable {
         own.addAll(ScalingOperations.own(store, resources));
         own.add(new DescribeRights(store, resources));
         own.add(new DescribeViews(store, resources));
+        own.add(new DescribeChildren(store, resources));
         own.add(new DescribeDatabase(store));
         own.add(new DescribeStatistics(store, resources));
         own.add(new SurveySessions(store, resources, activity));

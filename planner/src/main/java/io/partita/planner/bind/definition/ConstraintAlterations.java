@@ -376,7 +376,7 @@ final class ConstraintAlterations {
             } else if (found.child() == null) {
                 draft.constraints.remove(key);
             } else {
-                draft.dropped.add(new Follower(found.child().name(), key.name(), null, List.of()));
+                draft.dropped.add(new Follower(found.readableChild().name(), key.name(), null, List.of()));
             }
         }
     }

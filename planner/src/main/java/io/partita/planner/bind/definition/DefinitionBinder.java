@@ -272,8 +272,10 @@ public final class DefinitionBinder {
                         && !together.contains(found.child().name())) {
                     throw found.dependency("the table \"" + target.name() + "\"", name.position());
                 }
-                followers.add(new PendingChange.Follower(
-                        found.child().name(), found.key().name(), null, List.of()));
+                if (!found.isHidden() || !together.contains(found.child().name())) {
+                    followers.add(new PendingChange.Follower(
+                            found.readableChild().name(), found.key().name(), null, List.of()));
+                }
             }
             plans.add(new Plan.DroppingTable(
                     target == null ? catalog.newName(name) : target.name(),
@@ -311,7 +313,8 @@ public final class DefinitionBinder {
                                 + "\"; name both tables, add CASCADE to empty both, or use DELETE",
                         truncate.position());
             } else if (found.key().isEnforced()) {
-                addWithChildren(found.child(), truncate, listed, met, ordered);
+                SqlTable child = listed.contains(found.child().name()) ? found.child() : found.readableChild();
+                addWithChildren(child, truncate, listed, met, ordered);
             }
         }
         ordered.add(table.name());

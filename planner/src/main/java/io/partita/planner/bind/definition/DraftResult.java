@@ -66,9 +66,18 @@ final class DraftResult {
         checkTypedRules();
         refuseIntervalKeys();
         for (Referrers.Found found : referrers) {
+            if (found.isHidden()
+                    && found.referenced().stream()
+                            .allMatch(column -> draft.slot(column)
+                                    .filter(slot -> slot.computed != null)
+                                    .isEmpty())) {
+                // The referenced columns keep their values.
+                continue;
+            }
             ColumnScope child = found.child() == null
                     ? draft.scope()
-                    : new ColumnScope(found.child().name(), found.child().columns());
+                    : new ColumnScope(
+                            found.child().name(), found.readableChild().columns());
             ConstraintAlterations.checkTypes(
                     found.key().to(draft.name, found.referenced()), child, draft.scope(), position);
         }
@@ -261,8 +270,8 @@ final class DraftResult {
                 .filter(found -> found.child() != null
                         && (!found.key().parent().equals(draft.name)
                                 || !found.key().referenced().equals(found.referenced())))
-                .forEach(found -> followers.add(
-                        new Follower(found.child().name(), found.key().name(), draft.name, found.referenced())));
+                .forEach(found -> followers.add(new Follower(
+                        found.readableChild().name(), found.key().name(), draft.name, found.referenced())));
         Plan.Defining change = new Plan.ChangingTable(
                 draft.before,
                 definition(),

@@ -3,6 +3,7 @@ package io.partita.planner.bind.definition;
 import io.partita.engine.api.scope.TablePrefix;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.bind.context.Binding;
+import io.partita.planner.model.catalog.HiddenChild;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.constraint.TableRules;
@@ -23,6 +24,18 @@ final class Referrers {
      * @param referenced its columns of the parent, with their names in a draft; null for one that is dropped
      */
     record Found(@Nullable SqlTable child, ForeignKey key, List<@Nullable String> referenced) {
+        boolean isHidden() {
+            return child != null && HiddenChild.isHidden(child);
+        }
+
+        /** The child, for a statement that changes it or needs its columns. */
+        SqlTable readableChild() {
+            if (isHidden()) {
+                throw HiddenChild.refusal(child, key);
+            }
+            return child;
+        }
+
         QueryException dependency(String what, Position position) {
             return new QueryException(
                     QueryErrorCode.DEPENDENT_OBJECTS,
@@ -40,7 +53,10 @@ final class Referrers {
             if (binding.catalog().exactly(name) instanceof SqlTable described && !name.equals(parent.name())) {
                 SqlTable child =
                         described.rules().change() == null ? described : DefinitionBinder.current(binding, described);
-                child.rules().all(ForeignKey.class).stream()
+                List<ForeignKey> keys = HiddenChild.isHidden(child)
+                        ? new HiddenChild(binding.catalog(), child, parent).keys()
+                        : child.rules().all(ForeignKey.class);
+                keys.stream()
                         .filter(key -> key.parent().equals(parent.name()))
                         .forEach(key -> found.add(new Found(child, key, key.referenced())));
             }

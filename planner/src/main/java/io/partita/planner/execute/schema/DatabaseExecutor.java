@@ -19,6 +19,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.SessionOptions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -65,11 +66,33 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
                     QueryErrorCode.OBJECT_IN_USE,
                     "a connection cannot drop its own database; connect to the database partita");
         } else if (databases.exists(plan.name())) {
-            databases.tablesOf(plan.name()).forEach(table -> requireDroppable(plan.name(), table));
+            for (String table : databases.tablesOf(plan.name())) {
+                requireDroppable(plan.name(), table);
+                RemovalObstacles.requireArchive(
+                        databases.root(), table, "database \"" + plan.name() + "\" stays as it is");
+            }
             outwaitSessions(plan);
-            databases.drop(plan.name());
+            dropTables(plan.name());
         } else if (!plan.ifExists()) {
             throw QueryException.unknownDatabase(plan.name());
+        }
+    }
+
+    private void dropTables(String database) {
+        List<String> dropped = new ArrayList<>();
+        try {
+            databases.drop(
+                    database,
+                    table -> dropped.add('"'
+                            + StoredNames.shown(
+                                    table.substring(Databases.prefixOf(database).length()))
+                            + '"'));
+        } catch (StoreException | QueryException failure) {
+            QueryException cause = QueryException.ofEither(failure);
+            throw dropped.isEmpty()
+                    ? cause
+                    : cause.reworded(cause.getMessage() + "; the statement has already dropped "
+                            + String.join(", ", dropped) + "; repeat it to drop the rest");
         }
     }
 
@@ -89,7 +112,7 @@ public record DatabaseExecutor(Databases databases, Workers.Pause pause, Executi
             }
             throw failure;
         }
-        RemovalObstacles.requireDroppable(definition, rights, refusal);
+        RemovalObstacles.requireDroppable(definition, databases.rootPrefix(), rights, refusal);
     }
 
     private void outwaitSessions(Plan.DroppingDatabase plan) {

@@ -163,11 +163,12 @@ final class TableLifecycle {
         }
     }
 
-    /** Fails before the first of several tables is dropped, if another one would be refused. */
+    /** Fails before the first table or foreign key is dropped, if a later step would be refused. */
     void checkDrop(List<Plan.DroppingTable> plans, Function<View, List<String>> tablesOf) {
-        if (plans.size() > 1) {
+        if (plans.size() > 1
+                || plans.stream().anyMatch(plan -> !plan.followers().isEmpty())) {
             plans.forEach(plan -> dependentViews(plan, tablesOf));
-            changes.checkDrop(plans.stream().map(Plan.DroppingTable::table).toList());
+            changes.checkDrop(plans);
         }
     }
 

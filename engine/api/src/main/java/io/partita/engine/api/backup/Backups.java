@@ -48,6 +48,9 @@ public interface Backups {
      */
     TableDescription restore(RestoreRequest request);
 
+    /** Fails if the archive cannot take the backup that a drop of the table would leave. Only Partita knows that beforehand. */
+    default void checkDrop(String table) {}
+
     /** Begins to check all files of a table in the archive, and to compare its history with its items. It needs Partita. */
     void verify(String table);
 

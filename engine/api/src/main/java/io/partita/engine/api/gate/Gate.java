@@ -1,6 +1,8 @@
 package io.partita.engine.api.gate;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactWriteResponse;
 import io.partita.engine.api.request.WriteOutcome;
@@ -39,6 +41,9 @@ public interface Gate {
 
     /** Does deletes that streams show as expiry. It waits for no other writer, because the next sweep finds the items again. */
     List<WriteOutcome> expire(List<WriteRequest> deletes);
+
+    /** As {@link ItemStore#children}, without regard to rights. */
+    Children children(ChildrenRequest request);
 
     /** The time between two calls of {@link #recover}. */
     Duration RECOVERY_PAUSE = Duration.ofSeconds(1);

@@ -55,6 +55,16 @@ public record Databases(ItemStore root, String current) {
         return DEFAULT_NAMES.contains(name) ? "" : START + name + ".";
     }
 
+    /** What the store puts before the names of {@link #root}. */
+    public String rootPrefix() {
+        return root instanceof PrefixedStore prefixed ? prefixed.prefix().text() : "";
+    }
+
+    /** The same for the tables of the caller's database. */
+    public String wholePrefix() {
+        return rootPrefix() + prefixOf(current);
+    }
+
     /** A name must not make its tables look like the companions of others. */
     public static boolean isName(String name) {
         return name.matches("[\\w-]{1,63}")
@@ -170,13 +180,13 @@ public record Databases(ItemStore root, String current) {
     }
 
     /** Drops a database other than the default one. Its mark goes last, so a drop that was interrupted can be repeated. Temporary tables end with their connections. */
-    public void drop(String name) {
+    public void drop(String name, Consumer<String> onDropped) {
         String mark = START + name + "." + MARK;
         Predicate<String> isContent = table -> isDroppedWith(name, table) && !table.equals(mark);
-        MarkedTables.drop(root, isContent);
-        MarkedTables.drop(root, mark::equals);
+        MarkedTables.drop(root, isContent, onDropped);
+        MarkedTables.drop(root, mark::equals, onDropped);
         // A client without a session may have created a table meanwhile. From now on, it finds the mark gone.
-        MarkedTables.drop(root, isContent.and(table -> !exists(name)));
+        MarkedTables.drop(root, isContent.and(table -> !exists(name)), onDropped);
     }
 
     /** The stored names of the tables that {@link #drop} would drop. */

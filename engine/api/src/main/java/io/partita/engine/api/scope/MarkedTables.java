@@ -10,6 +10,7 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableSchema;
 import java.util.Comparator;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Creates and drops a group of tables for whose existence an empty table stands. */
@@ -36,7 +37,7 @@ public final class MarkedTables {
     }
 
     /** Drops tables without regard to their foreign keys. Guards go first, because the right to drop them follows from their table. */
-    static void drop(ItemStore store, Predicate<String> isMember) {
+    static void drop(ItemStore store, Predicate<String> isMember, Consumer<String> onDropped) {
         for (String table : store.listTables().stream()
                 .filter(isMember)
                 .sorted(Comparator.comparing(name -> !name.contains(SystemTable.GUARDS)))
@@ -44,6 +45,7 @@ public final class MarkedTables {
             CallLimit.current().check();
             try {
                 store.deleteTable(table);
+                onDropped.accept(table);
             } catch (StoreException failure) {
                 if (failure.code() != ErrorCode.RESOURCE_NOT_FOUND) {
                     throw failure;

@@ -75,6 +75,11 @@ record PrefixedBackups(Backups backups, TablePrefix prefix) implements Backups {
     }
 
     @Override
+    public void checkDrop(String table) {
+        backups.checkDrop(prefix.stored(table));
+    }
+
+    @Override
     public void verify(String table) {
         backups.verify(prefix.stored(table));
     }

@@ -23,6 +23,8 @@ import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
@@ -67,6 +69,10 @@ public final class PrefixedStore implements ItemStore {
     /** Returns the store itself for an empty prefix. */
     public static ItemStore of(ItemStore store, String prefix) {
         return prefix.isEmpty() ? store : new PrefixedStore(store, new TablePrefix(prefix));
+    }
+
+    TablePrefix prefix() {
+        return prefix;
     }
 
     @Override
@@ -247,6 +253,12 @@ public final class PrefixedStore implements ItemStore {
     @Override
     public DatabaseSettings databaseSettings(String tablePrefix) {
         return store.databaseSettings(prefix.stored(tablePrefix));
+    }
+
+    @Override
+    public Children children(ChildrenRequest request) {
+        return store.children(
+                new ChildrenRequest(prefix.stored(request.table()), prefix.stored(request.parent()), request.key()));
     }
 
     @Override

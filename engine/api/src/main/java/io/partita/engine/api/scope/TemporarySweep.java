@@ -87,9 +87,9 @@ public final class TemporarySweep {
             if (tables.contains(prefix + SystemTable.SEQUENCES.tableName())) {
                 dropSequences(PrefixedStore.of(store, prefix), schema);
             }
-            MarkedTables.drop(store, mark::equals);
+            MarkedTables.drop(store, mark::equals, dropped -> {});
         }
-        MarkedTables.drop(store, table -> table.contains(schema.prefix()));
+        MarkedTables.drop(store, table -> table.contains(schema.prefix()), dropped -> {});
     }
 
     private static void dropSequences(ItemStore store, TemporarySchema schema) {

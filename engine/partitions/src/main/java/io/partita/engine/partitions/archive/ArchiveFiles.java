@@ -57,6 +57,13 @@ public record ArchiveFiles(ObjectStore objects, String database) {
         objects.put(DATABASES + database, "This is an archive of Partita.\n".getBytes(StandardCharsets.US_ASCII));
     }
 
+    /** Writes a file that no reader looks for, and returns what deletes it. */
+    public Runnable probe(long random) {
+        String key = key("probe-" + Long.toHexString(random));
+        objects.put(key, new byte[1]);
+        return () -> objects.delete(List.of(key));
+    }
+
     private String key(String name) {
         return database + "/" + name;
     }

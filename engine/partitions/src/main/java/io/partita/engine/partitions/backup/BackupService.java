@@ -125,6 +125,18 @@ final class BackupService implements Backups, Archive {
     }
 
     @Override
+    public void checkDrop(String table) {
+        Table found = context.engine.catalog().refreshed().table(table);
+        if (found != null && found.journal() != null) {
+            // The archive may answer reads and still refuse a write.
+            forLastBackup(
+                    found,
+                    () -> context.attempt(
+                            "deleting a probe", records.checkedFiles().probe(context.host.random())));
+        }
+    }
+
+    @Override
     public void verify(String table) {
         TableValidation.checkTableName(table);
         Job unused = jobs.start(new Job(Job.Kind.VERIFY, table, context.host.now(), Map.of(), null), Long.MAX_VALUE);
@@ -208,9 +220,15 @@ final class BackupService implements Backups, Archive {
 
     /** Makes the backup that outlives a table with point-in-time recovery. */
     void beforeDrop(Table table) {
-        try {
+        forLastBackup(table, () -> {
             History history = histories.catchUp(table);
             backups.keepDropped(table, history.needsBase() ? histories.copy(table) : history);
+        });
+    }
+
+    private static void forLastBackup(Table table, Runnable work) {
+        try {
+            work.run();
         } catch (StoreException failure) {
             throw new StoreException(
                     failure.code().outcome() == ErrorCode.Outcome.UNKNOWN ? ErrorCode.UNAVAILABLE : failure.code(),

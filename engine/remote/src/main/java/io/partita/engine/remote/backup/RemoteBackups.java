@@ -266,6 +266,24 @@ public final class RemoteBackups implements Backups {
     }
 
     @Override
+    public void checkDrop(String table) {
+        try {
+            if (probe.isPartita()) {
+                Item answer = own(CallEffect.READ, "CheckDrop", table, Map.of());
+                if (answer.get("failure") != null) {
+                    throw new StoreException(
+                            ServiceErrors.named(text(answer, "failure")).orElse(ErrorCode.INTERNAL),
+                            text(answer, "message"));
+                }
+            }
+        } catch (StoreException older) {
+            if (older.code() != ErrorCode.NOT_SUPPORTED) {
+                throw older;
+            }
+        }
+    }
+
+    @Override
     public void verify(String table) {
         requirePartita("verifies its archive");
         Item unused = own(CallEffect.WRITE, "VerifyArchive", table, Map.of());

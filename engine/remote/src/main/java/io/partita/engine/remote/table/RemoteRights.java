@@ -4,11 +4,16 @@ import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.remote.client.Nodes;
 import io.partita.engine.remote.probe.EndpointProbe;
+import io.partita.engine.remote.value.WireValues;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +40,22 @@ final class RemoteRights {
                                 .map(view -> Item.of(view.entries()))
                                 .toList()),
                 List.of());
+    }
+
+    static Children children(Nodes nodes, EndpointProbe probe, ChildrenRequest asked) {
+        Item parameters = Item.of(Map.of(
+                "parent",
+                AttributeValue.of(asked.parent()),
+                "key",
+                AttributeValue.of(asked.key().attributes())));
+        return ask(
+                probe,
+                () -> OwnOperations.askWith(
+                        nodes,
+                        "DescribeChildren",
+                        request -> request.tableName(asked.table()).key(WireValues.of(parameters)),
+                        Children::decode),
+                Children.NONE);
     }
 
     static DatabaseSettings settings(Nodes nodes, EndpointProbe probe, String tablePrefix) {

@@ -9,6 +9,8 @@ import io.partita.engine.api.capacity.ScalingTarget;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
@@ -364,6 +366,10 @@ public final class RemoteTableControl {
 
     public DatabaseSettings databaseSettings(String tablePrefix) {
         return RemoteRights.settings(nodes, capabilities, tablePrefix);
+    }
+
+    public Children children(ChildrenRequest request) {
+        return RemoteRights.children(nodes, capabilities, request);
     }
 
     public List<Item> visibleViews(String table) {

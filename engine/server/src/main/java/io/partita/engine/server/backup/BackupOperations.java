@@ -37,6 +37,7 @@ public final class BackupOperations {
         return List.of(
                 new NamedOperation("BackupDatabase", jobs::backUpDatabase),
                 new NamedOperation("VerifyArchive", jobs::verify),
+                new NamedOperation("CheckDrop", jobs::checkDrop),
                 new NamedOperation("FollowJob", jobs::follow));
     }
 }

@@ -2,6 +2,7 @@ package io.partita.engine.server.backup;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.backup.Job;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.system.TemporarySchema;
@@ -24,6 +25,7 @@ record JobOperations(ItemStore store, Resources resources) {
             Member.of("Key", AttributesShape.MEMBER).notNull();
     private static final Structure OF_DATABASE = Structure.of("BackupDatabaseInput", KEY);
     private static final Structure VERIFY = Structure.of("VerifyArchiveInput", SourceTables.TABLE_NAME);
+    private static final Structure CHECK_DROP = Structure.of("CheckDropInput", SourceTables.TABLE_NAME);
     private static final Structure FOLLOW = Structure.of("FollowJobInput", SourceTables.TABLE_NAME, KEY);
 
     /** Takes {@code name}, and answers {@code label}, which is empty if there is no table. */
@@ -45,6 +47,22 @@ record JobOperations(ItemStore store, Resources resources) {
         call.permission().require("CreateBackup", resources.table(table));
         store.backups().verify(table);
         return Answer.EMPTY;
+    }
+
+    /** A failure of the archive is the answer, so that the client does not repeat the request at each node. */
+    Answer checkDrop(Call call) throws IOException {
+        String table = call.read(CHECK_DROP).require(SourceTables.TABLE_NAME);
+        call.permission().require("DeleteTable", resources.table(table));
+        try {
+            store.backups().checkDrop(table);
+            return item(Map.of());
+        } catch (StoreException failure) {
+            return item(Map.of(
+                    "failure",
+                    AttributeValue.of(failure.code().name()),
+                    "message",
+                    AttributeValue.of(String.valueOf(failure.getMessage()))));
+        }
     }
 
     /** Takes {@code kind} and {@code label}. Answers {@code done} and {@code items}, or the code and the message of a failure. */

@@ -11,6 +11,8 @@ import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.BatchWriteResponse;
+import io.partita.engine.api.request.Children;
+import io.partita.engine.api.request.ChildrenRequest;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.TransactWriteRequest;
@@ -189,6 +191,11 @@ public final class GatedStore extends ReadThroughStore {
     private boolean needsGate(TransactWriteRequest request) {
         return request.writes().stream().noneMatch(GatedStore::isPlanned)
                 && !request.writes().equals(direct(request.writes()));
+    }
+
+    @Override
+    public Children children(ChildrenRequest request) {
+        return gate.children(request);
     }
 
     @Override

@@ -75,15 +75,15 @@ public record DescribeRights(ItemStore store, Resources resources) implements Op
                                         Stream.of(
                                                         deniedScans(table, permission),
                                                         deniedOwning(table, permission),
-                                                        deniedBatches(table, permission))
+                                                        deniedForRemovals(table, permission))
                                                 .flatMap(Function.identity()))
                                 .collect(Collectors.toSet()))
                 .encode());
     }
 
-    /** TRUNCATE deletes the rows of a table with a stream in batches. */
-    private Stream<String> deniedBatches(@Nullable String table, Permission permission) {
-        return Stream.of(Action.BATCH_WRITE_ITEM)
+    /** TRUNCATE deletes the rows of a table with a stream in batches, and DROP TABLE changes the records of related tables. */
+    private Stream<String> deniedForRemovals(@Nullable String table, Permission permission) {
+        return Stream.of(Action.BATCH_WRITE_ITEM, Action.TAG_RESOURCE)
                 .filter(action ->
                         table != null && permission.grant(Access.of(action, resources.table(table))) == Grant.NO_ITEMS)
                 .map(Action::operation);

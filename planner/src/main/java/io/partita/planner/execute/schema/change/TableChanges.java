@@ -330,8 +330,8 @@ public final class TableChanges {
     }
 
     /** Fails if one of the tables of a statement could not be dropped now. */
-    public void checkDrop(List<String> names) {
-        new RemovalObstacles(settling).checkDrop(names);
+    public void checkDrop(List<Plan.DroppingTable> plans) {
+        new RemovalObstacles(settling).checkDrop(plans);
     }
 
     /**
@@ -355,6 +355,8 @@ public final class TableChanges {
                     ? table.rules().withGuards(null)
                     : table.rules();
             if (rules.guards() != null || !RelatedTables.parents(rules, name).isEmpty()) {
+                // After the commit, the table would be out of reach until the archive is back.
+                RemovalObstacles.requireArchive(context.store(), name, "table \"" + name + "\" stays");
                 ChangeLease lease = new ChangeLease(context, table, true);
                 outcome.run(lease, name, () -> {
                     lease.commit(

@@ -4,6 +4,8 @@ import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.Children;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.transaction.Commit;
@@ -88,6 +90,11 @@ public final class ClientWrites {
         }
         writes.put(id, write);
         return write;
+    }
+
+    /** Finds the children of the parent row with a key, and writes nothing. */
+    public Children children(SqlTable child, SqlTable parent, Item key) {
+        return new ChildSearch(items, context.arguments()).find(child, parent, key);
     }
 
     /** The store compares keys by their text, so it misses a time that it has in another spelling. */

@@ -85,6 +85,7 @@ final class ForeignKeys {
         for (RowChange change : changes) {
             if (change.before() != null) {
                 relatives.to(change.table()).forEach(reference -> act(reference, change, changes.size() == 1, actions));
+                relatives.hiddenTo(change.table()).forEach(reference -> reference.check(change, items));
             }
         }
         actions.forEach(Runnable::run);

@@ -2,6 +2,7 @@ package io.partita.planner.execute.write.constraint;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.planner.model.catalog.HiddenChild;
 import io.partita.planner.model.catalog.MixedTimes;
 import io.partita.planner.model.catalog.SqlCatalog;
 import io.partita.planner.model.catalog.SqlTable;
@@ -25,6 +26,11 @@ final class Relatives {
     private final Function<String, @Nullable SqlTable> finder;
     private final BiFunction<SqlTable, ForeignKey, Reference> withoutParent;
     private final Predicate<SqlTable> isStrict;
+
+    /** Null in the gate, which reads every schema. */
+    private final @Nullable SqlCatalog catalog;
+
+    private final Map<String, List<HiddenReference>> hidden = new HashMap<>();
     private final Map<String, SqlTable> tables = new HashMap<>();
     private final Map<String, List<Reference>> incoming = new HashMap<>();
     private final Map<List<String>, Reference> outgoing = new HashMap<>();
@@ -37,12 +43,14 @@ final class Relatives {
             throw lostParent(child, key, catalog, options);
         };
         this.isStrict = table -> true;
+        this.catalog = catalog;
         tables.put(written.name(), written);
     }
 
     /** Those of writes that pass the gate. */
     Relatives(Function<String, @Nullable SqlTable> finder) {
         this.finder = finder;
+        this.catalog = null;
         this.isStrict = table -> GatedTables.isStrict(table.definition());
         this.withoutParent = (child, key) -> {
             if (isStrict.test(child)) {
@@ -105,6 +113,20 @@ final class Relatives {
                         .flatMap(child -> child.rules().all(ForeignKey.class).stream()
                                 .filter(key -> key.isEnforced() && key.parent().equals(name))
                                 .map(key -> from(child, key)))
+                        .toList());
+    }
+
+    /** The foreign keys that {@link #to} misses, because the user cannot read the schemas of their tables. */
+    List<HiddenReference> hiddenTo(SqlTable parent) {
+        return hidden.computeIfAbsent(
+                parent.name(),
+                name -> parent.rules().referrers().stream()
+                        .map(this::find)
+                        .filter(child -> catalog != null && child != null && HiddenChild.isHidden(child))
+                        .map(child -> new HiddenChild(catalog, child, parent))
+                        .flatMap(child -> child.keys().stream()
+                                .filter(ForeignKey::isEnforced)
+                                .map(key -> new HiddenReference(child, key)))
                         .toList());
     }
 
