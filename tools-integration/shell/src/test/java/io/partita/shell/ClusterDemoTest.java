@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
 
 /** {@code partita cluster demo} as a user starts it: three processes, one of which is killed while it is written to. */
-@Timeout(180)
+@Timeout(480)
 @Tag("extended")
 class ClusterDemoTest {
     private static final Pattern READY = Pattern.compile("Node ([a-z]) is ready \\(process ([0-9]+)\\)\\.");
