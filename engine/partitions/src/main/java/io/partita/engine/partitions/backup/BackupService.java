@@ -128,13 +128,14 @@ final class BackupService implements Backups, Archive {
 
     @Override
     public void checkDrop(String table) {
-        Table found = context.engine.catalog().refreshed().table(table);
+        Table found = context.engine().catalog().refreshed().table(table);
         if (found != null && found.journal() != null) {
             // The archive may answer reads and still refuse a write.
             forLastBackup(
                     found,
                     () -> context.attempt(
-                            "deleting a probe", records.checkedFiles().probe(context.host.random())));
+                            "deleting a probe",
+                            records.checkedFiles().probe(context.host().random())));
         }
     }
 

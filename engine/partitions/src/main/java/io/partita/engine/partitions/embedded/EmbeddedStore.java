@@ -150,7 +150,8 @@ public final class EmbeddedStore implements CatalogChanges {
                 new CapacityContext(
                         options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance, List::of),
                 () -> metering.wakeAfter(TENDING));
-        DraftRecovery abandoned = new DraftRecovery(new OwnCatalog(replica), this, id -> unhindered, clock, nanoTime);
+        DraftRecovery abandoned =
+                new DraftRecovery(new OwnCatalog(replica), this, id -> isOpen ? set : unhindered, clock, nanoTime);
         this.drafts = new BackgroundLoop(background, () -> readOnly ? null : abandoned.step(), failure -> TENDING);
         try {
             abandoned.afterRestart();

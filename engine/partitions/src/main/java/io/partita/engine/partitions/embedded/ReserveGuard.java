@@ -6,10 +6,12 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.routing.DraftRecovery;
 import io.partita.engine.storage.OrderedStore;
@@ -32,12 +34,17 @@ record ReserveGuard(ReplicationGroup group, OrderedStore store, Supplier<Catalog
     private boolean takesRoom(Command command) {
         if (command instanceof TransactionCommand transaction) {
             return transaction.writes().stream().anyMatch(this::takesRoom);
+        } else if (command instanceof CatalogCommand.CloseTables close) {
+            return close.publication().tables().stream().allMatch(table -> table.fork() != null);
+        } else if (command instanceof UpkeepCommand.FoldLayers) {
+            return true;
         }
-        PartitionPlace place = command instanceof ItemCommand write
-                        && !(write instanceof ItemCommand.DeleteItem || write instanceof ItemCommand.CheckItem)
+        PartitionPlace place = command instanceof ItemCommand write && !(write instanceof ItemCommand.CheckItem)
                 ? catalog.get().place(write.storageKey())
                 : null;
+        // A delete in a fork frees nothing before its commit.
         return place != null
+                && (place.table().isFork() || !(command instanceof ItemCommand.DeleteItem))
                 && !SystemTable.holdsDriverState(place.table().name())
                 && !place.table().name().equals(DraftRecovery.RECORDS);
     }
