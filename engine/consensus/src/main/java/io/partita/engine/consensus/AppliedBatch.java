@@ -94,15 +94,23 @@ final class AppliedBatch {
             staged.add(command);
             lastNumber = number + numbers - 1;
             command.result = replica.stage(number, decoded);
-        } catch (StoreException e) {
-            // A defect is the same on every replica. Stopping because of it would stop all of them, again after each
-            // restart.
-            if (e.code().fault() == ErrorCode.Fault.STORE && e.code() != ErrorCode.INTERNAL) {
-                throw e;
+            if (command.result instanceof Result.WrittenEach each) {
+                each.outcomes().forEach(outcome -> requireSameEverywhere(outcome.refusal()));
             }
+        } catch (StoreException e) {
+            requireSameEverywhere(e);
             command.refusal = e;
         }
         return numbers;
+    }
+
+    /** A defect is the same on every replica. Stopping because of it would stop all of them, again after each restart. */
+    private static void requireSameEverywhere(@Nullable StoreException refusal) {
+        if (refusal != null
+                && refusal.code().fault() == ErrorCode.Fault.STORE
+                && refusal.code() != ErrorCode.INTERNAL) {
+            throw refusal;
+        }
     }
 
     /** Commits what was staged, and answers the callers. */

@@ -5,7 +5,6 @@ import io.partita.engine.cluster.replicaset.Waiting;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import java.util.Collections;
@@ -41,8 +40,8 @@ final class HeldWrite {
     }
 
     private static boolean touches(Command command, KeyRanges ranges) {
-        if (command instanceof TransactionCommand transaction) {
-            return transaction.writes().stream().anyMatch(write -> touches(write, ranges));
+        if (!command.writes().isEmpty()) {
+            return command.writes().stream().anyMatch(write -> touches(write, ranges));
         } else if (command instanceof UpkeepCommand.ConvertItems conversion) {
             return conversion.storageKeys().stream().anyMatch(ranges::contains);
         } else if (command instanceof UpkeepCommand.ExpireItems expiry) {

@@ -12,8 +12,10 @@ import io.partita.engine.partitions.command.MoveCommand;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.command.WriteRun;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import io.partita.engine.partitions.command.encoding.ItemCommandEncoding;
+import java.util.List;
 
 /**
  * Commands as bytes, one entry of a log each; {@link Envelope} says what is around them. Items and index entries stay
@@ -35,6 +37,9 @@ public final class CommandEncoding {
     /** The kind of {@link Stamped}: the time, then length and bytes of a whole command. */
     private static final int STAMPED = 104;
 
+    /** The kind of {@link WriteRun}: the number of its writes, then length and bytes of each. */
+    private static final int RUN = 6;
+
     private CommandEncoding() {}
 
     /**
@@ -52,6 +57,11 @@ public final class CommandEncoding {
             return TRANSACTION.seal(writer);
         } else if (command instanceof ItemCommand item) {
             return ENVELOPE.seal(ItemCommandEncoding.write(item));
+        } else if (command instanceof WriteRun run) {
+            List<byte[]> writes = TransactionCommandEncoding.encoded(run.writes());
+            ByteWriter writer = Envelope.begin(RUN, ItemLists.room(writes));
+            writer.writeList(writes);
+            return TRANSACTION.seal(writer);
         } else if (command instanceof TransactionCommand transaction) {
             return TRANSACTION.seal(TransactionCommandEncoding.write(transaction));
         } else if (command instanceof IndexCommand indexCommand) {
@@ -79,8 +89,8 @@ public final class CommandEncoding {
      *     it says so when it is read
      */
     public static Command decode(byte[] bytes) {
-        boolean isTransaction =
-                bytes.length > 1 && (bytes[1] == STAMPED || TransactionCommandEncoding.hasKind(bytes[1]));
+        boolean isTransaction = bytes.length > 1
+                && (bytes[1] == STAMPED || bytes[1] == RUN || TransactionCommandEncoding.hasKind(bytes[1]));
         return (isTransaction ? TRANSACTION : ENVELOPE).open(bytes, CommandEncoding::read);
     }
 
@@ -88,6 +98,8 @@ public final class CommandEncoding {
         int kind = reader.readByte();
         if (kind == STAMPED) {
             return readStamped(reader);
+        } else if (kind == RUN) {
+            return new WriteRun(TransactionCommandEncoding.readWrites(reader), false);
         } else if (ItemCommandEncoding.hasKind(kind)) {
             return ItemCommandEncoding.read(kind, reader);
         } else if (TransactionCommandEncoding.hasKind(kind)) {

@@ -21,6 +21,7 @@ import io.partita.engine.partitions.command.encoding.Envelope;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  * begun      number of the attempt; 0x01, length and bytes of the cursor, or 0x00 for none
  * measured   index, digest, bytes; 0x01, length and bytes of the next key, or 0x00 for none
  * written together   number of writes, and for each before, after and size as above
+ * written each   number of writes, and for each length and bytes of its whole answer
  * repeated   number of items, and the size of each
  * decided    0x01 if it was committed, or 0x00
  * read together   number of items, length and bytes of each, or 0x00 for no item; number of versions, and each
@@ -62,6 +64,7 @@ public final class ResultEncoding {
     private static final int VOTE = 114;
     private static final int REMAINS = 115;
     private static final int FOLDED = 116;
+    private static final int WRITTEN_EACH = 117;
 
     private static final int ROOM = 32;
 
@@ -84,6 +87,11 @@ public final class ResultEncoding {
             return writer;
         } else if (result instanceof WrittenTogether together) {
             return write(WRITTEN_TOGETHER, together);
+        } else if (result instanceof Result.WrittenEach each) {
+            ByteWriter writer = Envelope.begin(WRITTEN_EACH, ROOM);
+            writer.writeList(
+                    each.outcomes().stream().map(ResultEncoding::encodeOutcome).toList());
+            return writer;
         } else if (result instanceof Repeated repeated) {
             ByteWriter writer = Envelope.begin(REPEATED, ROOM);
             TransactionCommandEncoding.writeNumbers(writer, repeated.sizes());
@@ -213,6 +221,7 @@ public final class ResultEncoding {
                 switch (kind) {
                     case WRITTEN -> readWritten(reader);
                     case WRITTEN_TOGETHER -> new WrittenTogether(reader.readList(ResultEncoding::readWritten));
+                    case WRITTEN_EACH -> new Result.WrittenEach(reader.readList(ResultEncoding::readOutcome));
                     case REPEATED -> new Repeated(TransactionCommandEncoding.readNumbers(reader));
                     case CLAIMED -> new Claimed(reader.readSignedInt(), reader.readSignedLong(), reader.readFlag());
                     case DECIDED -> new Decided(reader.readFlag());
@@ -254,5 +263,22 @@ public final class ResultEncoding {
             throw reader.corrupt("a table in it has two versions");
         }
         return new Copies(versions, floor);
+    }
+
+    private static byte[] encodeOutcome(Result.WrittenEach.Outcome outcome) {
+        return encode(
+                outcome.refusal() == null
+                        ? new AnswerEncoding.Given<>(Objects.requireNonNull(outcome.written()))
+                        : new AnswerEncoding.Refused<>(outcome.refusal()));
+    }
+
+    private static Result.WrittenEach.Outcome readOutcome(ByteReader reader) {
+        AnswerEncoding<Result> answer = decode(reader.readBytes());
+        if (answer instanceof AnswerEncoding.Refused<Result> refused) {
+            return new Result.WrittenEach.Outcome(null, refused.reason());
+        } else if (answer.get() instanceof Written written) {
+            return new Result.WrittenEach.Outcome(written, null);
+        }
+        throw reader.corrupt("a part of it is no outcome of a write");
     }
 }

@@ -1,5 +1,7 @@
 package io.partita.engine.partitions.command;
 
+import java.util.List;
+
 /** One entry of the log. Immutable. */
 public sealed interface Command
         permits ItemCommand,
@@ -10,6 +12,7 @@ public sealed interface Command
                 TransactionCommand,
                 UpkeepCommand,
                 MeasureRows,
+                WriteRun,
                 Stamped {
 
     /** About how many bytes it adds to a commit; what bounds the size of one. */
@@ -33,5 +36,10 @@ public sealed interface Command
     /** Whether it needs a commit of its own, because it reads or changes how the committed rows lie in the store. */
     default boolean standsAlone() {
         return false;
+    }
+
+    /** The writes of items that it contains. */
+    default List<ItemCommand> writes() {
+        return List.of();
     }
 }

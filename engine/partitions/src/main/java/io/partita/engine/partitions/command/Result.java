@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteResponse;
 import java.util.ArrayList;
@@ -23,6 +24,21 @@ public sealed interface Result {
         /** The size of the item as it was larger, before or after. */
         public int bytes() {
             return Math.max(before == null ? 0 : before.sizeBytes(), after == null ? 0 : after.sizeBytes());
+        }
+    }
+
+    /**
+     * Of a {@link WriteRun}.
+     *
+     * @param outcomes of its first writes. The replica stops once their items are large, and the sender proposes the other writes again
+     */
+    record WrittenEach(List<Outcome> outcomes) implements Result {
+        /** Has either a result or a refusal. */
+        public record Outcome(
+                @Nullable Written written, @Nullable StoreException refusal) {}
+
+        public WrittenEach {
+            outcomes = List.copyOf(outcomes);
         }
     }
 

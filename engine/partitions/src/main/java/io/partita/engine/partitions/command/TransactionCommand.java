@@ -18,11 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface TransactionCommand extends Command {
 
-    /** The writes that it checks. */
-    default List<ItemCommand> writes() {
-        return List.of();
-    }
-
     /**
      * Writes items of this set, all or none. What comes of it is {@link Result.WrittenTogether}, or {@link Result.Repeated}.
      *

@@ -19,6 +19,7 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.command.WriteRun;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -36,6 +37,7 @@ import io.partita.engine.partitions.partition.items.ItemVersions;
 import io.partita.engine.partitions.partition.items.ItemWriter;
 import io.partita.engine.partitions.partition.items.OriginWriter;
 import io.partita.engine.partitions.partition.items.PreparedItems;
+import io.partita.engine.partitions.partition.items.RunWriter;
 import io.partita.engine.partitions.partition.items.Share;
 import io.partita.engine.partitions.partition.items.Shares;
 import io.partita.engine.partitions.partition.layers.LayerFolding;
@@ -389,6 +391,8 @@ public final class Replica implements StateMachine {
             return dispatch(index, stamped.command());
         } else if (command instanceof ItemCommand item) {
             return itemWriter.stage(index, time.next(), item);
+        } else if (command instanceof WriteRun run) {
+            return new RunWriter(writes, this::stage).stage(index, run);
         } else if (command instanceof TransactionCommand transaction) {
             return transactionWriter.stage(index, transaction);
         } else if (command instanceof IndexCommand indexCommand) {

@@ -6,7 +6,6 @@ import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.IndexCommand.ApplyChanges;
 import io.partita.engine.partitions.command.IndexCommand.Mutation;
 import io.partita.engine.partitions.command.ItemCommand;
-import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.PartitionLoad.Demand;
@@ -72,8 +71,8 @@ public final class DemandMeter {
                 int bytes =
                         write instanceof ItemCommand.PutItem put ? put.item().sizeBytes() : 1;
                 write(replica, write.storageKey(), bytes);
-            } else if (command instanceof TransactionCommand transaction) {
-                write(replica, transaction.writes());
+            } else if (!command.writes().isEmpty()) {
+                write(replica, command.writes());
             } else if (command instanceof ApplyChanges apply) {
                 for (Mutation mutation : apply.mutations()) {
                     byte[] entry = mutation.entry();

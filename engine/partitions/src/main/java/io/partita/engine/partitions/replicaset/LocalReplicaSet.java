@@ -14,7 +14,6 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
@@ -166,9 +165,9 @@ public final class LocalReplicaSet implements ReplicaSet {
         @Nullable StoreException @Nullable [] refusals = null;
         Map<Integer, Optional<StoreException>> asked = new HashMap<>();
         for (int i = 0; i < commands.size(); i++) {
-            StoreException refusal = commands.get(i) instanceof TransactionCommand transaction
-                    ? firstRefusal(now, transaction, asked)
-                    : refusal(now, commands.get(i), asked);
+            StoreException refusal = commands.get(i).writes().isEmpty()
+                    ? refusal(now, commands.get(i), asked)
+                    : firstRefusal(now, commands.get(i), asked);
             if (refusal != null) {
                 refusals = refusals == null ? new StoreException[commands.size()] : refusals;
                 refusals[i] = refusal;
@@ -178,8 +177,8 @@ public final class LocalReplicaSet implements ReplicaSet {
     }
 
     private @Nullable StoreException firstRefusal(
-            Replica now, TransactionCommand transaction, Map<Integer, Optional<StoreException>> asked) {
-        for (ItemCommand write : transaction.writes()) {
+            Replica now, Command command, Map<Integer, Optional<StoreException>> asked) {
+        for (ItemCommand write : command.writes()) {
             StoreException refusal = refusal(now, write, asked);
             if (refusal != null) {
                 return refusal;

@@ -7,6 +7,7 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.command.WriteRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -42,6 +43,7 @@ public final class StampingGroup implements ReplicationGroup {
     private static Command stamped(long time, Command command) {
         return time > 0
                         && (command instanceof ItemCommand
+                                || command instanceof WriteRun
                                 || command instanceof TransactionCommand
                                 || command instanceof UpkeepCommand)
                 ? new Stamped(time, command)

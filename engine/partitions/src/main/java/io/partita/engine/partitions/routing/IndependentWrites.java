@@ -15,25 +15,27 @@ import org.jspecify.annotations.Nullable;
 /**
  * Several writes that do not depend on each other. They go page by page: all commands of a page are put into the log
  * before the first is waited for, so that a page costs about as many synced commits as one write. The log keeps their
- * order, also from page to page, because a page is over before the next begins.
+ * order, also from page to page, because a page is over before the next begins. A page of many writes travels as {@link RunProposals}.
  */
 final class IndependentWrites {
     /** The bounds of a page: what one caller may have in the log at a time. */
     private static final int MAX_COMMANDS = 500;
 
-    /** The log of an embedded store crosses no network, and a larger page spares it syncs. */
-    private static final int MAX_EMBEDDED_COMMANDS = GroupLimits.EMBEDDED.commands();
+    /** Runs share the cost of the log, so their pages are larger. */
+    private static final int MAX_WRITES_OF_RUNS = GroupLimits.EMBEDDED.commands();
+
+    private static final int WRITE_WEIGHT = 256;
 
     private static final long MAX_WEIGHT = 4L << 20;
 
     private final Tables tables;
     private final WriteProposals proposals;
     private final ItemWrites itemWrites;
-    private final int mostCommands;
+    private final boolean isEmbedded;
 
     /** @param itemWrites does by itself what was not where it was looked for */
     IndependentWrites(Tables tables, WriteProposals proposals, ItemWrites itemWrites, boolean isEmbedded) {
-        this.mostCommands = isEmbedded ? MAX_EMBEDDED_COMMANDS : MAX_COMMANDS;
+        this.isEmbedded = isEmbedded;
         this.tables = tables;
         this.proposals = proposals;
         this.itemWrites = itemWrites;
@@ -49,6 +51,7 @@ final class IndependentWrites {
 
     /** Does as many of the writes as one page holds, from the first on, and at least one. */
     private List<WriteOutcome> writePage(List<WriteRequest> writes) {
+        int mostCommands = tables.hasRuns() ? MAX_WRITES_OF_RUNS : MAX_COMMANDS;
         List<Entry> page = new ArrayList<>(Math.min(writes.size(), mostCommands));
         long weight = 0;
         for (int i = 0; i < writes.size() && page.size() < mostCommands && weight < MAX_WEIGHT; i++) {
@@ -56,7 +59,7 @@ final class IndependentWrites {
                     ? page.get(i - 1)
                     : prepare(writes.get(i));
             page.add(entry);
-            weight += entry.prepared() == null ? 0 : entry.prepared().command().weight();
+            weight += WRITE_WEIGHT + 2 * writes.get(i).writtenBytes();
         }
         return outcomes(page);
     }
@@ -101,14 +104,26 @@ final class IndependentWrites {
         if (writes.isEmpty()) {
             return List.of();
         }
-        List<Pending<Result>> proposed = proposals.propose(writes);
-        List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
-        for (int i = 0; i < writes.size(); i++) {
-            outcomes.add(outcome(writes.get(i), proposed.get(i)));
-        }
+        // A single engine drops its forks when it restarts, and their publication syncs the log.
+        boolean isLazy =
+                isEmbedded && writes.stream().allMatch(write -> write.table().isFork());
+        List<WriteOutcome> outcomes = tables.hasRuns() && (isLazy || RunProposals.suit(writes))
+                ? proposals.writeRuns(writes, isEmbedded, isLazy)
+                : proposeSingly(writes);
         for (int i = 0; i < writes.size(); i++) {
             if (outcomes.get(i) instanceof WriteOutcome.Failed failed && Tables.isFollowed(failed.failure())) {
                 outcomes.set(i, follow(i, writes, outcomes));
+            }
+        }
+        return outcomes;
+    }
+
+    private List<WriteOutcome> proposeSingly(List<PreparedWrite> writes) {
+        List<WriteOutcome> outcomes = new ArrayList<>(writes.size());
+        while (outcomes.size() < writes.size()) {
+            int end = isEmbedded ? writes.size() : Math.min(writes.size(), outcomes.size() + MAX_COMMANDS);
+            for (Pending<Result> proposal : proposals.propose(writes.subList(outcomes.size(), end))) {
+                outcomes.add(outcome(writes.get(outcomes.size()), proposal));
             }
         }
         return outcomes;

@@ -79,6 +79,10 @@ final class Tables {
         return source.hasCommitTimes();
     }
 
+    boolean hasRuns() {
+        return source.featureLevel() >= FeatureLevel.RUNS;
+    }
+
     /** Whether {@link #following} tries again after a failure. */
     static boolean isFollowed(StoreException failure) {
         return failure.code() == ErrorCode.MOVED || failure.code() == ErrorCode.GUARDED;

@@ -1,6 +1,7 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -49,5 +50,10 @@ final class WriteProposals {
             }
         });
         return proposals;
+    }
+
+    /** Does the writes as sorted runs, and waits for them. */
+    List<WriteOutcome> writeRuns(List<PreparedWrite> writes, boolean isEmbedded, boolean isLazy) {
+        return new RunProposals(sets, isEmbedded, isLazy, writes).write();
     }
 }

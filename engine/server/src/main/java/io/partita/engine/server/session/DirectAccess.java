@@ -2,7 +2,6 @@ package io.partita.engine.server.session;
 
 import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.draft.ForkName;
-import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
@@ -123,10 +122,8 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
         return true;
     }
 
-    /** The right to write a guard by itself depends on its whole key. */
     boolean allows(WriteRequest write, boolean inTransaction) {
-        return (inTransaction || ForkName.isFork(write.table()) || !GuardOwners.isGuardTable(write.table()))
-                && allows(action(write), write.table(), null, () -> partition(write), inTransaction);
+        return allows(action(write), write.table(), null, () -> partition(write), inTransaction);
     }
 
     /** @param partitions the values of the partition key, or none if they are not known */

@@ -39,6 +39,9 @@ final class RocksState implements OrderedStore.State {
     @Override
     public List<byte @Nullable []> multiGet(List<byte[]> keys) {
         checkOpen();
+        if (RunLookup.suits(keys)) {
+            return read(open -> RunLookup.values(open, snapshot.options, keys));
+        }
         List<byte @Nullable []> values = store.unchangedValues(keys, snapshot.commits);
         return values == null ? read(open -> open.multiGetAsList(snapshot.options, keys)) : values;
     }

@@ -145,6 +145,11 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public List<byte @Nullable []> multiGet(List<byte[]> keys) {
+        if (RunLookup.suits(keys)) {
+            try (State state = freeze()) {
+                return state.multiGet(keys);
+            }
+        }
         List<byte @Nullable []> values = unchangedValues(keys, rows.commits());
         // Cached rows and read ones may be of two states; the database alone answers from one.
         return values == null ? read(database -> database.multiGetAsList(keys)) : values;
@@ -169,7 +174,7 @@ public final class RocksStore implements UnloggedStore {
             }
         }
         List<byte @Nullable []> read =
-                missing.isEmpty() ? List.of() : read(database -> BatchLookup.values(database, missing));
+                missing.isEmpty() ? List.of() : read(database -> database.multiGetAsList(missing));
         for (int i = 0; i < read.size(); i++) {
             RowKey row = asked[places[i]];
             long stamp = rows.stamp(row);

@@ -50,6 +50,12 @@ public final class StagedWrites {
     private int timed;
     private long time;
 
+    private byte @Nullable [] offeredKey;
+    private byte @Nullable [] offeredRow;
+
+    /** The position up to which no change has the offered key, or -1 if that is not known. */
+    private int offeredAt;
+
     public StagedWrites(OrderedStore store) {
         this.store = store;
     }
@@ -60,7 +66,10 @@ public final class StagedWrites {
 
     public byte @Nullable [] get(byte[] key) {
         List<WriteBatch.Change> changes = batch.changes();
-        if (!changes.isEmpty() || !latest.isEmpty()) {
+        boolean isOffered = Arrays.equals(key, offeredKey);
+        if (isOffered && offeredAt == changes.size()) {
+            return offeredRow;
+        } else if (!changes.isEmpty() || !latest.isEmpty()) {
             for (; lookedUp < changes.size(); lookedUp++) {
                 WriteBatch.Change change = changes.get(lookedUp);
                 if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
@@ -77,7 +86,28 @@ public final class StagedWrites {
                 return null;
             }
         }
-        return store.get(key);
+        return isOffered ? offeredRow : store.get(key);
+    }
+
+    /** Reads committed rows together. */
+    public List<byte @Nullable []> committed(List<byte[]> keys) {
+        return store.multiGet(keys);
+    }
+
+    /**
+     * Gives {@link #get} the committed row of one key, until {@link #withdrawOffer}.
+     *
+     * @param isUnstaged whether the caller knows that no change so far has the key, which spares the index of the batch
+     */
+    public void offer(byte[] key, byte @Nullable [] row, boolean isUnstaged) {
+        offeredKey = key;
+        offeredRow = row;
+        offeredAt = isUnstaged ? position() : -1;
+    }
+
+    public void withdrawOffer() {
+        offeredKey = null;
+        offeredRow = null;
     }
 
     /** Reads rows together that {@link #get} is about to be asked for. Nothing may be staged. */

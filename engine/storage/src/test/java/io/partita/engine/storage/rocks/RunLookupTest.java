@@ -8,14 +8,16 @@ import io.partita.tck.fixtures.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.ReadOptions;
 
-final class BatchLookupTest {
+final class RunLookupTest {
     @TempDir
     private Path directory;
 
@@ -25,6 +27,7 @@ final class BatchLookupTest {
                         .put(5, (byte) (number % 8))
                         .putInt(6, number)
                         .array())
+                .sorted(Arrays::compareUnsigned)
                 .toList();
     }
 
@@ -33,16 +36,20 @@ final class BatchLookupTest {
     }
 
     @Test
-    void risingKeysNeedNoLookup() {
-        try (RocksStore store = open()) {
+    void risingAndDenseKeysNeedNoLookup() {
+        try (RocksStore store = open();
+                ReadOptions now = new ReadOptions()) {
             WriteBatch batch = new WriteBatch();
-            keys(0, 500).forEach(key -> batch.put(key, key));
+            keys(0, 10_000).forEach(key -> batch.put(key, key));
             store.commitLazily(batch);
-            assertThat(store.<int[]>read(database -> BatchLookup.mayExist(database, keys(500, 1_000))))
-                    .isEmpty();
-            assertThat(store.<int[]>read(database -> BatchLookup.mayExist(database, keys(499, 899))))
-                    .as("the keys of one bucket")
-                    .hasSize(50);
+            ToIntFunction<List<byte[]>> walked = keys ->
+                    store.read(database -> RunLookup.walk(database, now, keys)).size();
+            assertThat(walked.applyAsInt(keys(10_000, 10_500))).isEqualTo(500);
+            assertThat(walked.applyAsInt(keys(9_800, 10_300))).isEqualTo(500);
+            assertThat(walked.applyAsInt(
+                            keys(0, 10_000).stream().filter(key -> key[9] == 0).toList()))
+                    .as("sparse keys")
+                    .isLessThan(20);
         }
     }
 
@@ -61,7 +68,7 @@ final class BatchLookupTest {
                     batch.put(asked.get(place), asked.get(place));
                 }
                 store.commitLazily(batch);
-                Collections.shuffle(asked, random);
+                asked.add(asked.get(asked.size() - 1));
                 assertThat(store.multiGet(asked).toArray())
                         .isEqualTo(asked.stream().map(store::get).toArray());
             }
