@@ -20,6 +20,8 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexProjection;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -172,5 +174,42 @@ interface IndependentWritesContract extends StoreUnderTest {
         List<WriteOutcome> again = store().writeEach(
                         items.stream().map(item -> insertOf(table, item)).toList());
         assertThat(codes(again)).hasSize(1_300).containsOnly(ErrorCode.CONDITIONAL_CHECK_FAILED);
+    }
+
+    @Test
+    default void manyWritesKeepTheirOutcomesAndTheOrderOfEachItem() {
+        String table = table(PK);
+        List<WriteRequest> writes = new ArrayList<>();
+        List<@Nullable ErrorCode> expected = new ArrayList<>();
+        for (int round = 0; round < 4; round++) {
+            for (int i = 0; i < 70; i++) {
+                writes.add(
+                        round % 2 == 0
+                                ? insertOf(table, item("pk", "k" + i, "v", i % 2))
+                                : updateOf(
+                                        table,
+                                        "k" + i,
+                                        WriteOptions.onlyIf(equal("v", round / 2 + 1)),
+                                        increment("v")));
+                expected.add(round == 0 || (round != 2 && i % 2 == 1) ? null : ErrorCode.CONDITIONAL_CHECK_FAILED);
+            }
+        }
+
+        assertThat(codes(store().writeEach(writes))).isEqualTo(expected);
+        assertThat(scanAll(table, null))
+                .containsExactlyInAnyOrderElementsOf(IntStream.range(0, 70)
+                        .mapToObj(i -> item("pk", "k" + i, "v", i % 2 * 3))
+                        .toList());
+    }
+
+    @Test
+    default void manySmallUpdatesOfALargeItemAreEachDoneOnce() {
+        String table = table(PK);
+        put(table, item("pk", "a", "v", 0, "text", "x".repeat(100_000)));
+
+        assertThat(codes(store().writeEach(
+                                Collections.nCopies(70, updateOf(table, "a", WriteOptions.DEFAULT, increment("v"))))))
+                .containsOnlyNulls();
+        assertThat(get(table, key("a")).get("v")).isEqualTo(value(70));
     }
 }

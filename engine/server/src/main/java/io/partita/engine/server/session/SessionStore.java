@@ -36,6 +36,8 @@ import io.partita.engine.server.protocol.FenceCheck;
 import io.partita.engine.server.protocol.Observer;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +47,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,11 +156,31 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public List<WriteOutcome> writeEach(List<WriteRequest> writes) {
-        return change(
+        CallLimit.current().check();
+        String header = fence.get();
+        return call(
                 "WriteItems",
-                access -> access.allowsEach(writes, false),
-                () -> store.writeEach(writes),
+                access -> access.allowsEach(writes, false) && (header == null || new FenceCheck(store).holds(header)),
+                () -> {
+                    List<WriteOutcome> outcomes = finished(() -> store.writeEach(writes));
+                    return header == null ? outcomes : withRetries(writes, outcomes);
+                },
                 () -> super.writeEach(writes));
+    }
+
+    /** The long change of a table relies on the retries of a request to outlast a change of leader. The order of its writes does not matter. */
+    private List<WriteOutcome> withRetries(List<WriteRequest> writes, List<WriteOutcome> first) {
+        int[] refused = IntStream.range(0, first.size())
+                .filter(i -> first.get(i) instanceof WriteOutcome.Failed failed
+                        && failed.failure().code() == ErrorCode.UNAVAILABLE)
+                .toArray();
+        List<WriteOutcome> again =
+                super.writeEach(Arrays.stream(refused).mapToObj(writes::get).toList());
+        List<WriteOutcome> outcomes = new ArrayList<>(first);
+        for (int i = 0; i < refused.length; i++) {
+            outcomes.set(refused[i], again.get(i));
+        }
+        return outcomes;
     }
 
     /** A request spells the same writes differently. With a unique token, the store knows a repeated commit whichever way it takes. */
