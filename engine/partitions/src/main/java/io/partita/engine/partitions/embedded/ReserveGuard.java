@@ -10,7 +10,6 @@ import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
-import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.replication.ReplicationGroup;
 import io.partita.engine.partitions.routing.DraftRecovery;
@@ -32,8 +31,8 @@ record ReserveGuard(ReplicationGroup group, OrderedStore store, Supplier<Catalog
     }
 
     private boolean takesRoom(Command command) {
-        if (command instanceof TransactionCommand transaction) {
-            return transaction.writes().stream().anyMatch(this::takesRoom);
+        if (!command.writes().isEmpty()) {
+            return command.writes().stream().anyMatch(this::takesRoom);
         } else if (command instanceof CatalogCommand.CloseTables close) {
             return close.publication().tables().stream().allMatch(table -> table.fork() != null);
         } else if (command instanceof UpkeepCommand.FoldLayers) {
