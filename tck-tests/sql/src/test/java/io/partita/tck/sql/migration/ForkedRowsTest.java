@@ -1,0 +1,71 @@
+package io.partita.tck.sql.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.partita.tck.sql.estimates.Client;
+import java.sql.SQLException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a migration reads and keeps while its tables are forks. */
+class ForkedRowsTest {
+    private Client client;
+
+    @BeforeEach
+    void connect() throws SQLException {
+        client = new Client(
+                        "jdbc:partita:mem:?edition=2&dialect=postgresql&scanPolicy=allow&maxSpillBytes=1000000&maxIntermediateBytes=1000000")
+                .script("CREATE TABLE orders (id INT PRIMARY KEY, n INT, code INT UNIQUE, note TEXT)");
+    }
+
+    @AfterEach
+    void close() throws SQLException {
+        client.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ALTER TABLE orders ADD COLUMN paid BOOLEAN DEFAULT false | SELECT id FROM orders WHERE NOT paid ORDER BY id LIMIT 1 | 1
+            ALTER TABLE orders RENAME COLUMN n TO m | SELECT SUM(m) FROM orders | 61
+            ALTER TABLE orders RENAME COLUMN id TO nr | SELECT MAX(nr) FROM orders | 60
+            CREATE INDEX by_n ON orders (n) | SELECT id FROM orders WHERE n = 2 | 7
+            ALTER TABLE orders DROP COLUMN code | SELECT COUNT(note) FROM orders | 60
+            COMMENT ON TABLE orders IS 'x' | SELECT MAX(id) FROM orders | 60
+            """)
+    void aReadCopiesNoRows(String definition, String query, String result) throws SQLException {
+        for (int id = 1; id <= 60; id++) {
+            client.run("INSERT INTO orders VALUES (%d, 1, %d, REPEAT('x', 100000))".formatted(id, id));
+        }
+        client.script("BEGIN\nUPDATE orders SET n = 2 WHERE id = 7\n" + definition);
+
+        assertThat(client.run(query)).containsExactly(result);
+        assertThat(client.script("COMMIT").run(query)).containsExactly(result);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, 7, 11})
+    void aSavepointOutlastsTheMergingOfLayers(int kept) throws SQLException {
+        client.script("INSERT INTO orders VALUES (0, 0, 0, 'x')\nBEGIN");
+        for (int step = 1; step <= 12; step++) {
+            client.script("""
+                    INSERT INTO orders (id, n, code) VALUES (#, #, #)
+                    DELETE FROM orders WHERE id = # - 2
+                    CREATE INDEX by_# ON orders (n)
+                    ALTER TABLE orders ADD COLUMN c# INT DEFAULT #""".replace("#", Integer.toString(step)));
+            if (step == kept) {
+                client.run("SAVEPOINT kept");
+            }
+        }
+        client.script("ROLLBACK TO kept\nINSERT INTO orders (id, n, code) VALUES (99, 99, 12)\nCOMMIT");
+
+        assertThat(client.run("SELECT id + c" + kept + " FROM orders WHERE n < 99 ORDER BY n"))
+                .containsExactly(Integer.toString(2 * kept - 1), Integer.toString(2 * kept));
+        assertThat(client.run("SELECT COUNT(*) FROM orders")).containsExactly("3");
+        assertThatThrownBy(() -> client.run("INSERT INTO orders (id, code) VALUES (100, " + kept + ")"))
+                .hasFieldOrPropertyWithValue("SQLState", "23505");
+    }
+}
