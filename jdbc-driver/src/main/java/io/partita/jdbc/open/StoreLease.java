@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.session.client.BorrowedSession;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -78,22 +79,22 @@ public final class StoreLease implements AutoCloseable {
         // A session makes no requests that the driver could repeat.
         boolean setsRetries =
                 !settings.text(ConnectionProperty.RETRIES).equals(ConnectionProperty.RETRIES.defaultValue());
-        SessionSource source = execution.equals("driver")
-                        || (execution.equals("auto") && setsRetries)
-                        || settings.cache() != null
-                        || settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0
-                ? null
-                : store.sessions(
+        boolean isPaced = settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0;
+boolean runsHere = execution.equals("driver") || (execution.equals("auto") && setsRetries) || settings.cache() != null || isPaced;
+SessionSource source = store.sessions(
                         settings.prefix(),
                         Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
                         Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
-        RemoteSession remote = source == null ? null : new RemoteSession(source, local);
+        RemoteSession remote = source == null || runsHere ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
                     ErrorCode.UNAVAILABLE,
                     "execution=server got no session. That needs jdbc:partita:// without cache, proxy or writeUnitsPerSecond, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
         }
-        return remote == null ? local : remote;
+        if (source != null && runsHere && !isPaced && items().capabilities().awaitsForks()) {
+return new BorrowedSession(source, local, () -> store.clear(settings.cache()));
+}
+return remote == null ? local : remote;
     }
 
     /** Whether the store answers; reads no items. */

@@ -40,7 +40,8 @@ record RemoteCommit(
                 }
             }
         } finally {
-            if (hasDefinitions) {
+            if (held.isWork()) { session.mayHaveCommitted(); }
+if (hasDefinitions) {
                 session.engine().catalog().invalidateAll();
             }
         }

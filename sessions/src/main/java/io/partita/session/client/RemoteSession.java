@@ -40,6 +40,8 @@ public final class RemoteSession implements SqlSession {
 
     private final SessionSource source;
     private final LocalSession local;
+private final List<Protocol> protocols;
+private final Runnable afterCommit;
 
     /** It is held during waits for the network. A monitor would pin a virtual thread to its carrier before Java 24. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -52,6 +54,13 @@ public final class RemoteSession implements SqlSession {
     record Answered(SessionChannel channel, Reply reply) {}
 
     public RemoteSession(SessionSource source, LocalSession local) {
+this(source, local, Protocol.NEWEST_FIRST, () -> {});
+}
+
+/** @param protocols those to ask for if no node of release 0.5.0 gives a session. Such a node comes first, because only it runs drafts */
+RemoteSession(SessionSource source, LocalSession local, List<Protocol> protocols, Runnable afterCommit) {
+this.afterCommit = afterCommit;
+this.protocols = protocols;
         this.source = source;
         this.local = local;
         this.nextDial = source.nanoTime().getAsLong();
@@ -79,7 +88,9 @@ public final class RemoteSession implements SqlSession {
 
     private @Nullable SessionChannel dial(CallLimit limit) {
         try {
-            for (Protocol protocol : Protocol.NEWEST_FIRST) {
+            SessionLink older = limit.apply(() -> source.dialler().dialOlder(Protocol.withJournals().name(), Protocol.newest().name(), source.tablePrefix()));
+if (older != null) { return new SessionChannel(older, Protocol.withJournals(), source); }
+for (Protocol protocol : protocols) {
                 SessionLink link = limit.apply(() -> source.dialler().dial(protocol.name(), source.tablePrefix()));
                 if (link != null) {
                     return new SessionChannel(link, protocol, source);
@@ -159,7 +170,9 @@ public final class RemoteSession implements SqlSession {
         return local.engine();
     }
 
-    void wrote(String table, long items) {
+    void mayHaveCommitted() { afterCommit.run(); }
+
+void wrote(String table, long items) {
         local.engine().catalog().wrote(table, items);
     }
 

@@ -111,4 +111,7 @@ public final class Messages {
     public Execution.Progress progress(SessionFrame frame) {
         return protocol.reports.read(frame.body(), protocol.reports.recentParts(0), count -> {});
     }
+
+/** Whether the other side is of release 0.5.0. */
+public boolean peerWritesJournals() { return protocol.equals(Protocol.withJournals()); }
 }

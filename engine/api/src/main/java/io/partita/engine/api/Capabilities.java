@@ -20,7 +20,7 @@ import io.partita.engine.api.request.TransactionLimit;
  * @param snapshots whether several reads can see one state
  * @param reductions whether it is worth offering a {@link io.partita.engine.api.reduction.Reduction}
  * @param spacesExpiryChanges whether a change of a table's time to live is refused for some time after the last one
- * @param orderedKeys whether new tables and global indexes may have ordered keys
+ * @param featureLevel that Partita's engine is known to have reached; 0 for any other endpoint
  * @param besideItems whether the caller is a session of a single server, which has all items in its process
  */
 public record Capabilities(
@@ -36,12 +36,33 @@ public record Capabilities(
         Snapshot.Support snapshots,
         boolean reductions,
         boolean spacesExpiryChanges,
-        boolean orderedKeys,
+        int featureLevel,
         boolean besideItems) {
     /** The most writes that share a sync in an engine that {@linkplain #hasItemsInProcess is in this process}. */
     public static final int WRITES_PER_SYNC = 2_500;
 
-    /** The capabilities of an endpoint that changes a time to live at any time. */
+    private static final int GATE_LEVEL = 4;
+private static final int ORDERED_KEYS_LEVEL = 4;
+private static final int FORKS_LEVEL = 6;
+
+/** The capabilities of an endpoint that reports no feature level. */
+public Capabilities(
+        String endpoint,
+        boolean indexProjection,
+        boolean declaredColumns,
+        boolean transactions,
+        boolean tableChanges,
+        boolean asynchronous,
+        int maxBatchWrite,
+        TransactionLimit transactionLimit,
+        boolean consistentIndexes,
+        Snapshot.Support snapshots,
+        boolean reductions,
+        boolean spacesExpiryChanges,
+        boolean orderedKeys,
+        boolean besideItems) { this(endpoint, indexProjection, declaredColumns, transactions, tableChanges, asynchronous, maxBatchWrite, transactionLimit, consistentIndexes, snapshots, reductions, spacesExpiryChanges, orderedKeys ? ORDERED_KEYS_LEVEL : 0, besideItems); }
+
+/** The capabilities of an endpoint that changes a time to live at any time. */
     public Capabilities(
             String endpoint,
             boolean indexProjection,
@@ -110,7 +131,7 @@ public record Capabilities(
                 support,
                 reduces,
                 spacesExpiryChanges,
-                orderedKeys,
+                featureLevel,
                 besideItems);
     }
 
@@ -128,11 +149,13 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 areSpaced,
-                orderedKeys,
+                featureLevel,
                 besideItems);
     }
 
-    public Capabilities withOrderedKeys(boolean areOffered) {
+    public Capabilities withOrderedKeys(boolean areOffered) { return atFeatureLevel(areOffered ? Math.max(featureLevel, ORDERED_KEYS_LEVEL) : 0); }
+
+public Capabilities atFeatureLevel(int level) {
         return new Capabilities(
                 endpoint,
                 indexProjection,
@@ -146,7 +169,7 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 spacesExpiryChanges,
-                areOffered,
+                level,
                 besideItems);
     }
 
@@ -165,7 +188,7 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 spacesExpiryChanges,
-                orderedKeys,
+                featureLevel,
                 true);
     }
 
@@ -184,14 +207,18 @@ public record Capabilities(
                 snapshots,
                 reductions,
                 spacesExpiryChanges,
-                orderedKeys,
+                featureLevel,
                 besideItems);
     }
 
-    /** Whether the store keeps the rules of tables for all clients. The gate needs the same feature level as ordered keys. */
-    public boolean hasGate() {
-        return orderedKeys;
-    }
+    /** Whether the store keeps the rules of tables for all clients. */
+public boolean hasGate() { return featureLevel >= GATE_LEVEL; }
+
+/** Whether new tables and global indexes may have ordered keys. */
+public boolean orderedKeys() { return featureLevel >= ORDERED_KEYS_LEVEL; }
+
+/** Whether the store is an engine of release 0.4.0 or 0.5.0, or still has such a node. Only the code of 0.5.0 can run a draft there. */
+public boolean awaitsForks() { return hasGate() && featureLevel < FORKS_LEVEL; }
 
     /** Whether a commit crosses a network. Only then is it ever repeated, and needs a token to happen once. */
     public boolean mayLoseAnswers() {

@@ -381,7 +381,7 @@ public final class RoutedStore implements ItemStore {
                 coordinator.isAlone() ? Snapshot.Support.LOCAL : Snapshot.Support.DISTRIBUTED,
                 true,
                 false,
-                tables.hasOrderedKeys(),
+                tables.featureLevel(),
                 false);
     }
 

@@ -295,7 +295,9 @@ public final class TableControl {
     }
 
     /** Whether all nodes know ordered keys. */
-    boolean hasOrderedKeys() {
+    int featureLevel() { return catalog.featureLevel(); }
+
+boolean hasOrderedKeys() {
         return catalog.featureLevel() >= FeatureLevel.ORDERED_KEYS;
     }
 

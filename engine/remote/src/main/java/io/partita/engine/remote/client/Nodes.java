@@ -1,5 +1,6 @@
 package io.partita.engine.remote.client;
 
+import java.util.function.BooleanSupplier;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.endpoint.Cluster;
 import io.partita.engine.api.endpoint.Patience;
@@ -133,17 +134,34 @@ public final class Nodes implements AutoCloseable {
     /** Opens a session, as {@link io.partita.engine.api.session.SessionDialler} says. There is none behind a proxy. */
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
         return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO)
-                .make(node -> node.direct() == null
-                        ? null
-                        : new SessionHandshake(node.direct(), protocol)
-                                .make(
-                                        tablePrefix,
-                                        Objects.requireNonNull(Attempt.current()),
-                                        new NodeChoice(
-                                                node.liveness()::avoid,
-                                                () -> isFirst(node),
-                                                neighbourhood.all().size() == 1)));
+                .make(node -> handshake(node, protocol, tablePrefix, () -> isFirst(node)));
+}
+
+/** Asks each node once, until one gives a session of a protocol and none of a newer one. */
+public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
+    List<NodeClient> all = neighbourhood.order();
+    for (NodeClient each : all) {
+        BooleanSupplier isWanted = () -> all.size() == 1 || each.liveness().isWanted(AVOIDANCE.toNanos());
+        try {
+            SessionLink link = !isWanted.getAsBoolean() ? null : new RetriedCall(each).make(node -> {
+                try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
+                    return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
+                }
+            });
+            if (link != null) {
+                return link;
+            }
+        } catch (StoreException unreachable) {
+            CallLimit.current().check();
+        }
     }
+    return null;
+}
+
+private @Nullable SessionLink handshake(NodeClient node, String protocol, String tablePrefix, BooleanSupplier isPreferred) {
+    return node.direct() == null ? null : new SessionHandshake(node.direct(), protocol).make(tablePrefix, Objects.requireNonNull(Attempt.current()),
+        new NodeChoice(node.liveness()::avoid, isPreferred, neighbourhood.all().size() == 1));
+}
 
     /** If no node is wanted, one is as good as another. */
     private boolean isFirst(NodeClient node) {
@@ -179,7 +197,7 @@ public final class Nodes implements AutoCloseable {
     private final class RetriedCall {
         private final RetryBudgets.Scope scope;
         private final long begin = nanoTime.getAsLong();
-        private final List<NodeClient> nodes = neighbourhood.order();
+        private final List<NodeClient> nodes;
         private final Set<NodeClient> tried = new HashSet<>();
         private final Duration grace;
         private int round = 1;
@@ -193,7 +211,16 @@ public final class Nodes implements AutoCloseable {
         RetriedCall(RetryBudgets.Scope scope, Duration grace) {
             this.scope = scope;
             this.grace = grace;
-        }
+this.nodes = neighbourhood.order();
+}
+
+/** A single attempt to read at one node. */
+RetriedCall(NodeClient node) {
+this.scope = new RetryBudgets.Scope("", CallEffect.READ);
+this.grace = Duration.ZERO;
+this.nodes = List.of(node);
+this.round = patience.attempts();
+}
 
         <T> T make(Function<NodeClient, T> call) {
             while (true) {
@@ -227,7 +254,7 @@ public final class Nodes implements AutoCloseable {
         private long graceOfOnlyNode() {
             return discovery != null
                             && grace.isZero()
-                            && nodes.size() == 1
+                            && neighbourhood.all().size() == 1
                             && !nodes.get(0).liveness().isSuspect()
                     ? Cluster.silenceOfOnlyNode(discovery.silence())
                             .minus(discovery.silence())

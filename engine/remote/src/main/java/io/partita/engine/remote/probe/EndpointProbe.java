@@ -78,7 +78,15 @@ public final class EndpointProbe implements Supplier<Capabilities> {
         }
     }
 
-    private Findings findings() {
+    /** Asks again unless the endpoint is known to be past that state. */
+public boolean awaitsForks() {
+    if (get().awaitsForks()) {
+        known = new Findings(Product.PARTITA, extended(get()));
+    }
+    return get().awaitsForks();
+}
+
+private Findings findings() {
         Findings findings = known;
         if (findings == null) {
             // Two threads may both ask; they get the same answers.
@@ -123,7 +131,7 @@ public final class EndpointProbe implements Supplier<Capabilities> {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
             awaitsUpgrade = "false".equals(answer.get("OrderedKeys"));
-            return plain.extended(
+            return plain.atFeatureLevel(Integer.parseInt(answer.getOrDefault("FeatureLevel", "0"))).extended(
                             limit,
                             Boolean.parseBoolean(answer.get("ConsistentIndexes")),
                             Arrays.stream(Snapshot.Support.values())

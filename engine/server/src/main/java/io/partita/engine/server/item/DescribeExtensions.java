@@ -46,7 +46,7 @@ final class DescribeExtensions implements Operation {
                 capabilities.snapshots().name(),
                 "Reductions",
                 String.valueOf(capabilities.reductions()),
-                "OrderedKeys",
+                "FeatureLevel", String.valueOf(capabilities.featureLevel()), "OrderedKeys",
                 String.valueOf(capabilities.orderedKeys()),
                 "SpacedExpiryChanges",
                 String.valueOf(spacesExpiryChanges || capabilities.spacesExpiryChanges())));

@@ -102,7 +102,9 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public Capabilities capabilities() {
-        return isSingleServer ? super.capabilities().inSingleServer() : super.capabilities();
+        return isSingleServer ? super.capabilities().inSingleServer() : withPresentLevel(super.capabilities()); }
+
+private Capabilities withPresentLevel(Capabilities known) { return known.awaitsForks() ? known.atFeatureLevel(store.capabilities().featureLevel()) : known;
     }
 
     @Override

@@ -132,10 +132,7 @@ record AccessRead(
         return predicate == null || predicate.isTrue(item, arguments());
     }
 
-    /** Whether each item that the store returns is one that the statement gets. */
-    boolean returnsWhatItReads() {
-        return access.remainder() == null;
-    }
+    
 
     /** How much a read unit pays for. */
     static double bytesOfAUnit(boolean consistent) {
