@@ -1,7 +1,7 @@
 package io.partita.session;
 
-import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalReason;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.planner.Draft;
@@ -67,10 +67,11 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
     }
 
     /** Whether a statement has changed nothing because the engine is too old for its draft. */
-public static boolean lacksForks(QueryException failure) {
-return failure.getCause() instanceof StoreException cause && cause.refusalReason() == RefusalReason.NO_FORKS; }
+    public static boolean lacksForks(QueryException failure) {
+        return failure.getCause() instanceof StoreException cause && cause.refusalReason() == RefusalReason.NO_FORKS;
+    }
 
-/** Whether a statement is never written in parts, so that it has written nothing if it proves too large. */
+    /** Whether a statement is never written in parts, so that it has written nothing if it proves too large. */
     private boolean isWhole(Plan plan, Execution execution) {
         return execution.options().keepsStatementsWhole(engine.catalog().capabilities())
                 || (plan instanceof Plan.Writing writing && WriteExecutor.writesOneItem(writing.write()))

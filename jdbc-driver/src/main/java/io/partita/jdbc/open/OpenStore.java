@@ -56,9 +56,13 @@ final class OpenStore {
     }
 
     /** Empties a cache, if there is one. */
-void clear(@Nullable CacheOptions cache) { if (cache != null) { caches.get(cache).clear(false); } }
+    void clear(@Nullable CacheOptions cache) {
+        if (cache != null) {
+            caches.get(cache).clear(false);
+        }
+    }
 
-/** While a server is away, further connections still open, with what it has answered last. */
+    /** While a server is away, further connections still open, with what it has answered last. */
     DatabaseSettings settings(String prefix) {
         try {
             DatabaseSettings settings = items.databaseSettings(prefix);

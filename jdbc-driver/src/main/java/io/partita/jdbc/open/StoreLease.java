@@ -1,6 +1,5 @@
 package io.partita.jdbc.open;
 
-import io.partita.session.client.BorrowedSession;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
@@ -8,6 +7,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.planner.QueryEngine;
 import io.partita.session.LocalSession;
 import io.partita.session.SqlSession;
+import io.partita.session.client.BorrowedSession;
 import io.partita.session.client.RemoteSession;
 import io.partita.session.client.SessionSource;
 import io.partita.session.service.UserWorkspace;
@@ -80,11 +80,14 @@ public final class StoreLease implements AutoCloseable {
         boolean setsRetries =
                 !settings.text(ConnectionProperty.RETRIES).equals(ConnectionProperty.RETRIES.defaultValue());
         boolean isPaced = settings.number(ConnectionProperty.WRITE_UNITS_PER_SECOND) > 0;
-boolean runsHere = execution.equals("driver") || (execution.equals("auto") && setsRetries) || settings.cache() != null || isPaced;
-SessionSource source = store.sessions(
-                        settings.prefix(),
-                        Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
-                        Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
+        boolean runsHere = execution.equals("driver")
+                || (execution.equals("auto") && setsRetries)
+                || settings.cache() != null
+                || isPaced;
+        SessionSource source = store.sessions(
+                settings.prefix(),
+                Duration.ofSeconds(settings.number(ConnectionProperty.SILENCE_TIMEOUT)),
+                Duration.ofSeconds(settings.number(ConnectionProperty.REQUEST_TIMEOUT)));
         RemoteSession remote = source == null || runsHere ? null : new RemoteSession(source, local);
         if (execution.equals("server") && (remote == null || !remote.connect())) {
             throw new StoreException(
@@ -92,9 +95,9 @@ SessionSource source = store.sessions(
                     "execution=server got no session. That needs jdbc:partita:// without cache, proxy or writeUnitsPerSecond, a valid key, and a server of release 0.4.0 or later with room for a session; execution=auto works without one");
         }
         if (source != null && runsHere && !isPaced && items().capabilities().awaitsForks()) {
-return new BorrowedSession(source, local, () -> store.clear(settings.cache()));
-}
-return remote == null ? local : remote;
+            return new BorrowedSession(source, local, () -> store.clear(settings.cache()));
+        }
+        return remote == null ? local : remote;
     }
 
     /** Whether the store answers; reads no items. */

@@ -1,9 +1,11 @@
 package io.partita.planner.execute;
 
 import io.partita.engine.api.ItemStore;
-import io.partita.planner.execute.inspect.namecheck.DryRunStore;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.execute.inspect.namecheck.MissingNames;
 import io.partita.planner.execute.inspect.namecheck.NameWatchingStore;
+import io.partita.planner.execute.write.transaction.DryRunStore;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -111,12 +113,16 @@ public final class NameCheck {
 
     /** How many rows a plan would return or write. */
     private long rows(Plan plan, Arguments arguments, Execution dry, MissingNames missing) {
-        ItemStore store = plan instanceof Plan.Writing writing
-                ? new DryRunStore(
-                        executor.store(),
-                        missing,
-                        writing.write().table().description().definition().key())
-                : new NameWatchingStore(executor.store(), missing);
+        ItemStore store = new NameWatchingStore(executor.store(), missing);
+        if (plan instanceof Plan.Writing writing) {
+            TableDefinition table = writing.write().table().definition();
+            store = new DryRunStore(store, table, new DryRunStore.Observer() {
+                @Override
+                public void found(Item item) {
+                    missing.compare(table.name(), item);
+                }
+            });
+        }
         return executor.on(store).count(plan, arguments, dry);
     }
 

@@ -1,18 +1,19 @@
 package io.partita.session.client;
 
-import io.partita.session.SessionTransaction;
-import io.partita.session.LocalSession;
-import java.util.List;
-import io.partita.planner.execute.Outcome;
-import io.partita.planner.model.session.Execution;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.execute.BatchResult;
-import org.jspecify.annotations.Nullable;
-import io.partita.session.StatementEffect;
 import io.partita.planner.PreparedQuery;
-import io.partita.session.SqlSession;
+import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.Outcome;
+import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.session.LocalSession;
+import io.partita.session.SessionTransaction;
+import io.partita.session.SqlSession;
+import io.partita.session.StatementEffect;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs statements in this process, but borrows a session at a server of release 0.5.0 for all that may need a draft. A transaction cannot
  * move once it has written, so each one begins there. After an upgrade of the server, everything runs here.
@@ -49,7 +50,8 @@ public final class BorrowedSession implements SqlSession {
     }
 
     @Override
-    public List<BatchResult> executeEach(PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+    public List<BatchResult> executeEach(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         return local.executeEach(query, parameters, execution);
     }
 

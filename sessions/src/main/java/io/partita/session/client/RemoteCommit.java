@@ -40,8 +40,10 @@ record RemoteCommit(
                 }
             }
         } finally {
-            if (held.isWork()) { session.mayHaveCommitted(); }
-if (hasDefinitions) {
+            if (held.isWork()) {
+                session.mayHaveCommitted();
+            }
+            if (hasDefinitions) {
                 session.engine().catalog().invalidateAll();
             }
         }

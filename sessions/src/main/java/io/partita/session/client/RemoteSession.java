@@ -40,8 +40,8 @@ public final class RemoteSession implements SqlSession {
 
     private final SessionSource source;
     private final LocalSession local;
-private final List<Protocol> protocols;
-private final Runnable afterCommit;
+    private final List<Protocol> protocols;
+    private final Runnable afterCommit;
 
     /** It is held during waits for the network. A monitor would pin a virtual thread to its carrier before Java 24. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -54,13 +54,13 @@ private final Runnable afterCommit;
     record Answered(SessionChannel channel, Reply reply) {}
 
     public RemoteSession(SessionSource source, LocalSession local) {
-this(source, local, Protocol.NEWEST_FIRST, () -> {});
-}
+        this(source, local, Protocol.NEWEST_FIRST, () -> {});
+    }
 
-/** @param protocols those to ask for if no node of release 0.5.0 gives a session. Such a node comes first, because only it runs drafts */
-RemoteSession(SessionSource source, LocalSession local, List<Protocol> protocols, Runnable afterCommit) {
-this.afterCommit = afterCommit;
-this.protocols = protocols;
+    /** @param protocols those to ask for if no node of release 0.5.0 gives a session. Such a node comes first, because only it runs drafts */
+    RemoteSession(SessionSource source, LocalSession local, List<Protocol> protocols, Runnable afterCommit) {
+        this.afterCommit = afterCommit;
+        this.protocols = protocols;
         this.source = source;
         this.local = local;
         this.nextDial = source.nanoTime().getAsLong();
@@ -88,9 +88,12 @@ this.protocols = protocols;
 
     private @Nullable SessionChannel dial(CallLimit limit) {
         try {
-            SessionLink older = limit.apply(() -> source.dialler().dialOlder(Protocol.withJournals().name(), Protocol.newest().name(), source.tablePrefix()));
-if (older != null) { return new SessionChannel(older, Protocol.withJournals(), source); }
-for (Protocol protocol : protocols) {
+            SessionLink older = limit.apply(() -> source.dialler()
+                    .dialOlder(Protocol.withJournals().name(), Protocol.newest().name(), source.tablePrefix()));
+            if (older != null) {
+                return new SessionChannel(older, Protocol.withJournals(), source);
+            }
+            for (Protocol protocol : protocols) {
                 SessionLink link = limit.apply(() -> source.dialler().dial(protocol.name(), source.tablePrefix()));
                 if (link != null) {
                     return new SessionChannel(link, protocol, source);
@@ -170,9 +173,11 @@ for (Protocol protocol : protocols) {
         return local.engine();
     }
 
-    void mayHaveCommitted() { afterCommit.run(); }
+    void mayHaveCommitted() {
+        afterCommit.run();
+    }
 
-void wrote(String table, long items) {
+    void wrote(String table, long items) {
         local.engine().catalog().wrote(table, items);
     }
 

@@ -112,6 +112,8 @@ public final class Messages {
         return protocol.reports.read(frame.body(), protocol.reports.recentParts(0), count -> {});
     }
 
-/** Whether the other side is of release 0.5.0. */
-public boolean peerWritesJournals() { return protocol.equals(Protocol.withJournals()); }
+    /** Whether the other side is of release 0.5.0. */
+    public boolean peerWritesJournals() {
+        return protocol.equals(Protocol.withJournals());
+    }
 }

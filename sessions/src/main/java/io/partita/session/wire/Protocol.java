@@ -54,9 +54,11 @@ public final class Protocol {
     }
 
     /** The revision of release 0.5.0, whose drivers and servers run drafts without forks. */
-public static Protocol withJournals() { return named("partita-session/3").orElseThrow(); }
+    public static Protocol withJournals() {
+        return named("partita-session/3").orElseThrow();
+    }
 
-public static Optional<Protocol> named(String name) {
+    public static Optional<Protocol> named(String name) {
         return NEWEST_FIRST.stream().filter(each -> each.name.equals(name)).findFirst();
     }
 

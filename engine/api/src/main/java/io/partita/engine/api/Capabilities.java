@@ -42,27 +42,43 @@ public record Capabilities(
     public static final int WRITES_PER_SYNC = 2_500;
 
     private static final int GATE_LEVEL = 4;
-private static final int ORDERED_KEYS_LEVEL = 4;
-private static final int FORKS_LEVEL = 6;
+    private static final int ORDERED_KEYS_LEVEL = 4;
+    private static final int FORKS_LEVEL = 6;
 
-/** The capabilities of an endpoint that reports no feature level. */
-public Capabilities(
-        String endpoint,
-        boolean indexProjection,
-        boolean declaredColumns,
-        boolean transactions,
-        boolean tableChanges,
-        boolean asynchronous,
-        int maxBatchWrite,
-        TransactionLimit transactionLimit,
-        boolean consistentIndexes,
-        Snapshot.Support snapshots,
-        boolean reductions,
-        boolean spacesExpiryChanges,
-        boolean orderedKeys,
-        boolean besideItems) { this(endpoint, indexProjection, declaredColumns, transactions, tableChanges, asynchronous, maxBatchWrite, transactionLimit, consistentIndexes, snapshots, reductions, spacesExpiryChanges, orderedKeys ? ORDERED_KEYS_LEVEL : 0, besideItems); }
+    /** The capabilities of an endpoint that reports no feature level. */
+    public Capabilities(
+            String endpoint,
+            boolean indexProjection,
+            boolean declaredColumns,
+            boolean transactions,
+            boolean tableChanges,
+            boolean asynchronous,
+            int maxBatchWrite,
+            TransactionLimit transactionLimit,
+            boolean consistentIndexes,
+            Snapshot.Support snapshots,
+            boolean reductions,
+            boolean spacesExpiryChanges,
+            boolean orderedKeys,
+            boolean besideItems) {
+        this(
+                endpoint,
+                indexProjection,
+                declaredColumns,
+                transactions,
+                tableChanges,
+                asynchronous,
+                maxBatchWrite,
+                transactionLimit,
+                consistentIndexes,
+                snapshots,
+                reductions,
+                spacesExpiryChanges,
+                orderedKeys ? ORDERED_KEYS_LEVEL : 0,
+                besideItems);
+    }
 
-/** The capabilities of an endpoint that changes a time to live at any time. */
+    /** The capabilities of an endpoint that changes a time to live at any time. */
     public Capabilities(
             String endpoint,
             boolean indexProjection,
@@ -153,9 +169,11 @@ public Capabilities(
                 besideItems);
     }
 
-    public Capabilities withOrderedKeys(boolean areOffered) { return atFeatureLevel(areOffered ? Math.max(featureLevel, ORDERED_KEYS_LEVEL) : 0); }
+    public Capabilities withOrderedKeys(boolean areOffered) {
+        return atFeatureLevel(areOffered ? Math.max(featureLevel, ORDERED_KEYS_LEVEL) : 0);
+    }
 
-public Capabilities atFeatureLevel(int level) {
+    public Capabilities atFeatureLevel(int level) {
         return new Capabilities(
                 endpoint,
                 indexProjection,
@@ -212,13 +230,19 @@ public Capabilities atFeatureLevel(int level) {
     }
 
     /** Whether the store keeps the rules of tables for all clients. */
-public boolean hasGate() { return featureLevel >= GATE_LEVEL; }
+    public boolean hasGate() {
+        return featureLevel >= GATE_LEVEL;
+    }
 
-/** Whether new tables and global indexes may have ordered keys. */
-public boolean orderedKeys() { return featureLevel >= ORDERED_KEYS_LEVEL; }
+    /** Whether new tables and global indexes may have ordered keys. */
+    public boolean orderedKeys() {
+        return featureLevel >= ORDERED_KEYS_LEVEL;
+    }
 
-/** Whether the store is an engine of release 0.4.0 or 0.5.0, or still has such a node. Only the code of 0.5.0 can run a draft there. */
-public boolean awaitsForks() { return hasGate() && featureLevel < FORKS_LEVEL; }
+    /** Whether the store is an engine of release 0.4.0 or 0.5.0, or still has such a node. Only the code of 0.5.0 can run a draft there. */
+    public boolean awaitsForks() {
+        return hasGate() && featureLevel < FORKS_LEVEL;
+    }
 
     /** Whether a commit crosses a network. Only then is it ever repeated, and needs a token to happen once. */
     public boolean mayLoseAnswers() {

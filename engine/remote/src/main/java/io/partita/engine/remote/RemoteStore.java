@@ -326,9 +326,10 @@ final class RemoteStore implements ItemStore, SessionDialler {
         return nodes.dial(protocol, tablePrefix);
     }
 
-@Override
-public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
-return probe.awaitsForks() ? nodes.dialOlder(protocol, newer, tablePrefix) : null; }
+    @Override
+    public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
+        return probe.awaitsForks() ? nodes.dialOlder(protocol, newer, tablePrefix) : null;
+    }
 
     @Override
     public Capabilities capabilities() {

@@ -16,10 +16,12 @@ public interface SessionDialler {
     @Nullable
     SessionLink dial(String protocol, String tablePrefix);
 
-/**
- * Opens a session at a node that refuses a newer protocol.
- *
- * @return null if there is no such node, or if the engine has forks
- */
-default @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) { return null; }
+    /**
+     * Opens a session at a node that refuses a newer protocol.
+     *
+     * @return null if there is no such node, or if the engine has forks
+     */
+    default @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
+        return null;
+    }
 }

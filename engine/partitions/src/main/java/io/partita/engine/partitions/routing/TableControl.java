@@ -295,9 +295,11 @@ public final class TableControl {
     }
 
     /** Whether all nodes know ordered keys. */
-    int featureLevel() { return catalog.featureLevel(); }
+    int featureLevel() {
+        return catalog.featureLevel();
+    }
 
-boolean hasOrderedKeys() {
+    boolean hasOrderedKeys() {
         return catalog.featureLevel() >= FeatureLevel.ORDERED_KEYS;
     }
 

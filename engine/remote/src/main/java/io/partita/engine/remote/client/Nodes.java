@@ -1,6 +1,5 @@
 package io.partita.engine.remote.client;
 
-import java.util.function.BooleanSupplier;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.endpoint.Cluster;
 import io.partita.engine.api.endpoint.Patience;
@@ -18,6 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -135,33 +135,44 @@ public final class Nodes implements AutoCloseable {
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
         return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO)
                 .make(node -> handshake(node, protocol, tablePrefix, () -> isFirst(node)));
-}
-
-/** Asks each node once, until one gives a session of a protocol and none of a newer one. */
-public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
-    List<NodeClient> all = neighbourhood.order();
-    for (NodeClient each : all) {
-        BooleanSupplier isWanted = () -> all.size() == 1 || each.liveness().isWanted(AVOIDANCE.toNanos());
-        try {
-            SessionLink link = !isWanted.getAsBoolean() ? null : new RetriedCall(each).make(node -> {
-                try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
-                    return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
-                }
-            });
-            if (link != null) {
-                return link;
-            }
-        } catch (StoreException unreachable) {
-            CallLimit.current().check();
-        }
     }
-    return null;
-}
 
-private @Nullable SessionLink handshake(NodeClient node, String protocol, String tablePrefix, BooleanSupplier isPreferred) {
-    return node.direct() == null ? null : new SessionHandshake(node.direct(), protocol).make(tablePrefix, Objects.requireNonNull(Attempt.current()),
-        new NodeChoice(node.liveness()::avoid, isPreferred, neighbourhood.all().size() == 1));
-}
+    /** Asks each node once, until one gives a session of a protocol and none of a newer one. */
+    public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
+        List<NodeClient> all = neighbourhood.order();
+        for (NodeClient each : all) {
+            BooleanSupplier isWanted = () -> all.size() == 1 || each.liveness().isWanted(AVOIDANCE.toNanos());
+            try {
+                SessionLink link = !isWanted.getAsBoolean()
+                        ? null
+                        : new RetriedCall(each).make(node -> {
+                            try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
+                                return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
+                            }
+                        });
+                if (link != null) {
+                    return link;
+                }
+            } catch (StoreException unreachable) {
+                CallLimit.current().check();
+            }
+        }
+        return null;
+    }
+
+    private @Nullable SessionLink handshake(
+            NodeClient node, String protocol, String tablePrefix, BooleanSupplier isPreferred) {
+        return node.direct() == null
+                ? null
+                : new SessionHandshake(node.direct(), protocol)
+                        .make(
+                                tablePrefix,
+                                Objects.requireNonNull(Attempt.current()),
+                                new NodeChoice(
+                                        node.liveness()::avoid,
+                                        isPreferred,
+                                        neighbourhood.all().size() == 1));
+    }
 
     /** If no node is wanted, one is as good as another. */
     private boolean isFirst(NodeClient node) {
@@ -211,16 +222,16 @@ private @Nullable SessionLink handshake(NodeClient node, String protocol, String
         RetriedCall(RetryBudgets.Scope scope, Duration grace) {
             this.scope = scope;
             this.grace = grace;
-this.nodes = neighbourhood.order();
-}
+            this.nodes = neighbourhood.order();
+        }
 
-/** A single attempt to read at one node. */
-RetriedCall(NodeClient node) {
-this.scope = new RetryBudgets.Scope("", CallEffect.READ);
-this.grace = Duration.ZERO;
-this.nodes = List.of(node);
-this.round = patience.attempts();
-}
+        /** A single attempt to read at one node. */
+        RetriedCall(NodeClient node) {
+            this.scope = new RetryBudgets.Scope("", CallEffect.READ);
+            this.grace = Duration.ZERO;
+            this.nodes = List.of(node);
+            this.round = patience.attempts();
+        }
 
         <T> T make(Function<NodeClient, T> call) {
             while (true) {

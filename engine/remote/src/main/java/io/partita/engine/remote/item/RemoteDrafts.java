@@ -1,10 +1,10 @@
 package io.partita.engine.remote.item;
 
-import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.DraftRequest;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.remote.client.CallEffect;
 import io.partita.engine.remote.client.Nodes;
@@ -19,12 +19,13 @@ import software.amazon.awssdk.services.dynamodb.model.Tag;
 
 /** Takes the steps of drafts at a Partita server: {@code Partita_20261101.StepDraft}. */
 public record RemoteDrafts(Nodes nodes, EndpointProbe probe, KnownKeys knownKeys) {
-    
+
     public DraftAnswer answer(DraftRequest request) {
         if (!probe.isPartita()) {
             throw new StoreException(ErrorCode.NOT_SUPPORTED, probe.get().endpoint() + " has no forks of tables");
-        } else if (probe.awaitsForks()) { throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_FORKS);
-} else if (request.step() == DraftRequest.Step.MERGE || request.step() == DraftRequest.Step.END) {
+        } else if (probe.awaitsForks()) {
+            throw new StoreException(ErrorCode.NOT_SUPPORTED, RefusalTexts.NO_FORKS);
+        } else if (request.step() == DraftRequest.Step.MERGE || request.step() == DraftRequest.Step.END) {
             knownKeys.forgetForks(request.draft());
         }
         JsonWriter json = JsonWriter.create().writeStartObject();

@@ -79,14 +79,14 @@ public final class EndpointProbe implements Supplier<Capabilities> {
     }
 
     /** Asks again unless the endpoint is known to be past that state. */
-public boolean awaitsForks() {
-    if (get().awaitsForks()) {
-        known = new Findings(Product.PARTITA, extended(get()));
+    public boolean awaitsForks() {
+        if (get().awaitsForks()) {
+            known = new Findings(Product.PARTITA, extended(get()));
+        }
+        return get().awaitsForks();
     }
-    return get().awaitsForks();
-}
 
-private Findings findings() {
+    private Findings findings() {
         Findings findings = known;
         if (findings == null) {
             // Two threads may both ask; they get the same answers.
@@ -131,7 +131,8 @@ private Findings findings() {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
             awaitsUpgrade = "false".equals(answer.get("OrderedKeys"));
-            return plain.atFeatureLevel(Integer.parseInt(answer.getOrDefault("FeatureLevel", "0"))).extended(
+            return plain.atFeatureLevel(Integer.parseInt(answer.getOrDefault("FeatureLevel", "0")))
+                    .extended(
                             limit,
                             Boolean.parseBoolean(answer.get("ConsistentIndexes")),
                             Arrays.stream(Snapshot.Support.values())

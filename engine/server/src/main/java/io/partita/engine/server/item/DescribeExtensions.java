@@ -46,7 +46,9 @@ final class DescribeExtensions implements Operation {
                 capabilities.snapshots().name(),
                 "Reductions",
                 String.valueOf(capabilities.reductions()),
-                "FeatureLevel", String.valueOf(capabilities.featureLevel()), "OrderedKeys",
+                "FeatureLevel",
+                String.valueOf(capabilities.featureLevel()),
+                "OrderedKeys",
                 String.valueOf(capabilities.orderedKeys()),
                 "SpacedExpiryChanges",
                 String.valueOf(spacesExpiryChanges || capabilities.spacesExpiryChanges())));

@@ -102,9 +102,11 @@ final class SessionStore extends ForwardingStore {
 
     @Override
     public Capabilities capabilities() {
-        return isSingleServer ? super.capabilities().inSingleServer() : withPresentLevel(super.capabilities()); }
+        return isSingleServer ? super.capabilities().inSingleServer() : withPresentLevel(super.capabilities());
+    }
 
-private Capabilities withPresentLevel(Capabilities known) { return known.awaitsForks() ? known.atFeatureLevel(store.capabilities().featureLevel()) : known;
+    private Capabilities withPresentLevel(Capabilities known) {
+        return known.awaitsForks() ? known.atFeatureLevel(store.capabilities().featureLevel()) : known;
     }
 
     @Override

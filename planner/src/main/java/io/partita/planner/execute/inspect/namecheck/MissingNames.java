@@ -49,7 +49,7 @@ public final class MissingNames {
     }
 
     /** Looks in a whole item for a rare attribute that a name is a slip of. */
-    synchronized void compare(String table, Item item) {
+    public synchronized void compare(String table, Item item) {
         for (String attribute : item.attributes().keySet()) {
             if (compared.size() < MOST_COMPARED && compared.add(attribute)) {
                 names.replaceAll(name -> !name.isSlip()

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Looks for missing names in the items of each read, also in those that its filter drops. Callers get the answers of the
  * underlying store, for the same read units.
  */
-public class NameWatchingStore extends ForwardingStore {
+public final class NameWatchingStore extends ForwardingStore {
     private final MissingNames missing;
 
     public NameWatchingStore(ItemStore store, MissingNames missing) {

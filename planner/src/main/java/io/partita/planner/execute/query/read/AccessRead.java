@@ -132,8 +132,6 @@ record AccessRead(
         return predicate == null || predicate.isTrue(item, arguments());
     }
 
-    
-
     /** How much a read unit pays for. */
     static double bytesOfAUnit(boolean consistent) {
         return consistent ? 4096 : 8192;

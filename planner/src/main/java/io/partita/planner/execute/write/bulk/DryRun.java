@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The report of the hint DRY_RUN: two totals, the first changes and the first failures. */
-public final class DryRun implements RecordingStore.Listener {
+public final class DryRun implements ChangeRecorder.Listener {
     private static final int SHOWN_CHANGES = 10;
     private static final int SHOWN_FAILURES = 1_000;
     private static final double UNIT_BYTES = 1_024;
@@ -41,7 +41,7 @@ public final class DryRun implements RecordingStore.Listener {
     public static RowCursor of(Plan.BulkWriting plan, BulkTarget target) {
         WritePlan write = plan.writing().write();
         DryRun run = new DryRun(write.table());
-        long items = target.write(write, new RecordingStore(write, target, run));
+        long items = target.write(write, new ChangeRecorder(write, target, run).store());
         // Rows with rules are written in transactions, which cost twice.
         long units = ConstrainedWrites.areNeeded(write) ? 2 * run.units : run.units;
         AttributeValue time = plan.rate() == 0

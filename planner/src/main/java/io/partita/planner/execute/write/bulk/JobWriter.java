@@ -266,7 +266,7 @@ public final class JobWriter {
         long first = state.number(Part.RUN) * POSITIONS_OF_RUN;
         state = state.with(Part.FIRST, first).with(Part.NEXT, first).with(Part.END, first);
         try {
-            target.write(write, new RecordingStore(write, target, changes -> store(changes, write.table())));
+            target.write(write, new ChangeRecorder(write, target, changes -> store(changes, write.table())).store());
         } catch (QueryException failure) {
             throw stopped(
                     failure, "has changed nothing" + (failure.isOfRow() ? "; DRY_RUN lists the items that fail" : ""));
