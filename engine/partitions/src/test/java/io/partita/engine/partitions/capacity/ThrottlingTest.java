@@ -22,6 +22,8 @@ import io.partita.engine.api.capacity.PartitionUse;
 import io.partita.engine.api.capacity.ServiceQuotas;
 import io.partita.engine.api.capacity.UnitRates;
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.draft.DraftRequest;
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
@@ -52,6 +54,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -363,5 +366,25 @@ final class ThrottlingTest {
         assertThat(bench.catalog().streams().all()).hasSize(1);
         store.deleteTable(TABLE);
         assertThat(bench.catalog().streams().all()).isEmpty();
+    }
+
+    @Test
+    void aForkUsesTheUnitsOfItsTable() {
+        bench.create(units(1, 1));
+        String draft = "0".repeat(32);
+        String fork = new ForkName(TABLE, draft, 1).text();
+        store.draft(new DraftRequest(DraftRequest.Step.BEGIN_IN_PROCESS, draft));
+        store.draft(new DraftRequest(DraftRequest.Step.FORK, draft, TABLE, fork));
+        PrimaryKey key = PrimaryKey.of(AttributeValue.of("k"));
+        Consumer<String> reads = table -> store.get(new GetRequest(table, key, Projection.ALL, true));
+
+        assertThatThrownBy(() -> IntStream.range(0, 1_000).forEach(read -> reads.accept(fork)))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        refusal -> assertThat(refusal.throttling().table()).isEqualTo(TABLE));
+        assertThatThrownBy(() -> reads.accept(TABLE))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        refusal -> assertThat(refusal.throttling()).isNotNull());
     }
 }

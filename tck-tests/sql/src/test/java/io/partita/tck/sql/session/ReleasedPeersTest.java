@@ -4,9 +4,17 @@ import static io.partita.tck.sql.session.Sql.run;
 import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.system.SystemTable;
+import io.partita.jdbc.PartitaStatement;
+import io.partita.jdbc.open.ConnectionUrl;
+import io.partita.jdbc.open.SharedStores;
+import io.partita.jdbc.open.StoreLease;
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import io.partita.tck.fixtures.ServingProcess;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -14,9 +22,13 @@ import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +42,7 @@ class ReleasedPeersTest {
     private Path directory;
 
     private interface Meeting {
-        void run(Driver released, String url) throws SQLException;
+        void run(Driver released, String url) throws Exception;
     }
 
     @ParameterizedTest
@@ -72,6 +84,81 @@ class ReleasedPeersTest {
             assertThat(stateOf(() -> DriverManager.getConnection(url + "&execution=server")
                             .close()))
                     .isEqualTo(isServerReleased ? "08001" : "done");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachDriverHasDraftsAtTheOtherServer(boolean isServerReleased) throws Exception {
+        meet(ReleasedJar.LAST, isServerReleased, (released, url) -> {
+            int prefix = 0;
+            for (String way : List.of("execution=server", "execution=driver", "cache=true&consistentReads=false")) {
+                String own = url + "&edition=2&tablePrefix=p" + ++prefix + "_&" + way;
+                try (Connection client =
+                        isServerReleased ? DriverManager.getConnection(own) : released.connect(own, new Properties())) {
+                    run(client, "CREATE TABLE bids (id INT PRIMARY KEY, price INT)", "INSERT INTO bids VALUES (1, 1)");
+                    for (String end : List.of("ROLLBACK", "COMMIT")) {
+                        assertThat(run(client, "SELECT price FROM bids WHERE id = 1"))
+                                .as(way)
+                                .isEqualTo("1");
+                        run(
+                                client,
+                                "BEGIN",
+                                "UPDATE bids SET price = 100 WHERE id = 1",
+                                "CREATE TABLE lots (id INT PRIMARY KEY, code INT UNIQUE)",
+                                "INSERT INTO lots VALUES (1, 1)",
+                                end);
+                    }
+                    assertThat(run(client, "SELECT price FROM bids WHERE id = 1"))
+                            .as(way)
+                            .isEqualTo("100");
+                    assertThat(stateOf(() -> run(client, "INSERT INTO lots VALUES (2, 1)")))
+                            .isEqualTo("23505");
+                }
+            }
+        });
+    }
+
+    /** The released driver stalls after its verdict, until the server has done the rest. */
+    @Test
+    void aServerFinishesTheJournalOfAReleasedDriver() throws Exception {
+        meet("0.5.0", false, (released, url) -> {
+            try (Connection former = released.connect(url + "&edition=2&execution=driver", new Properties());
+                    Statement commit = former.createStatement();
+                    StoreLease store = SharedStores.OF_THIS_JVM.lease(
+                            ConnectionUrl.parse(url, new Properties()).target());
+                    Connection current = DriverManager.getConnection(url)) {
+                run(
+                        former,
+                        "CREATE TABLE bids (id INT PRIMARY KEY)",
+                        "BEGIN",
+                        "ALTER TABLE bids ADD price INT",
+                        "INSERT INTO bids SELECT n, 1 FROM generate_series(1, 1200) g (n)");
+                Method setter = Stream.of(released.getClass()
+                                .getClassLoader()
+                                .loadClass(PartitaStatement.class.getName())
+                                .getMethods())
+                        .filter(method -> method.getName().equals("setProgressListener"))
+                        .findFirst()
+                        .orElseThrow();
+                List<String> sums = new ArrayList<>();
+                setter.invoke(
+                        commit,
+                        Proxy.newProxyInstance(
+                                released.getClass().getClassLoader(),
+                                setter.getParameterTypes(),
+                                (listener, method, progress) -> {
+                                    if (progress[0].equals("committing") && sums.isEmpty()) {
+                                        Eventually.holds(
+                                                () -> assertThat(store.items().listTables())
+                                                        .noneMatch(table -> table.startsWith(SystemTable.JOURNAL)));
+                                        sums.add(run(current, "SELECT SUM(price) FROM bids"));
+                                    }
+                                    return null;
+                                }));
+                commit.execute("COMMIT");
+                assertThat(sums).containsExactly("1200");
+            }
         });
     }
 
