@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
 import io.partita.tck.fixtures.ReleasedJar;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,6 +102,52 @@ class RollingRestartTest {
                 transfers.awaitCommits(TRANSACTIONS);
                 assertThat(transfers.finish()).noneMatch(failure -> failure.startsWith("55P03"));
             }
+        }
+    }
+
+    /** Both drivers begin at the upgraded node, which can run no draft yet. */
+    @Test
+    @Tag("extended")
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void migrationsGoOnBeforeTheClusterHasForks() throws Exception {
+        String jar = ReleasedJar.of("0.5.0");
+        // It stays open, because the threads of a driver outlive its connections.
+        Driver released = new URLClassLoader(
+                        new URL[] {Path.of(jar).toUri().toURL()}, ClassLoader.getPlatformClassLoader())
+                .loadClass("io.partita.jdbc.PartitaDriver")
+                .asSubclass(Driver.class)
+                .getConstructor()
+                .newInstance();
+        try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            cluster.node(1).install(jar);
+            cluster.node(2).install(jar);
+            cluster.start();
+            String all = cluster.patientUrlOfAll();
+            String upgraded = cluster.patientUrlOfOnly(0);
+            Driver current = DriverManager.getDriver(all);
+            migrate(current, all, "in_session");
+            migrate(current, all + "&execution=driver", "in_driver");
+            migrate(released, upgraded + "&execution=server", "of_released");
+            assertThatThrownBy(() -> migrate(current, upgraded, "refused"))
+                    .hasMessageContaining("finish the upgrade")
+                    .hasFieldOrPropertyWithValue("SQLState", "0A000");
+        }
+    }
+
+    private static void migrate(Driver driver, String url, String table) throws SQLException {
+        try (Connection connection = driver.connect(url + "&edition=2", new Properties());
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, wide TEXT)");
+            connection.setAutoCommit(false);
+            statement.execute("INSERT INTO " + table + " VALUES (1, repeat('x', 300000))");
+            statement.execute("ALTER TABLE " + table + " ADD n INT DEFAULT 7");
+            connection.commit();
+            connection.setAutoCommit(true);
+            // The row has no room for both values, so this statement is a draft too.
+            statement.execute("ALTER TABLE " + table + " RENAME COLUMN wide TO broad");
+            assertThat(statement.executeUpdate(
+                            "DELETE FROM " + table + " WHERE id = 1 AND n = 7 AND broad IS NOT NULL"))
+                    .isOne();
         }
     }
 

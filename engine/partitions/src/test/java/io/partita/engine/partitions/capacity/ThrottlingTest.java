@@ -48,6 +48,7 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.ResourcePolicy;
 import io.partita.engine.api.table.StreamView;
+import io.partita.engine.api.table.TableDefinition;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -374,7 +375,7 @@ final class ThrottlingTest {
         String draft = "0".repeat(32);
         String fork = new ForkName(TABLE, draft, 1).text();
         store.draft(new DraftRequest(DraftRequest.Step.BEGIN_IN_PROCESS, draft));
-        store.draft(new DraftRequest(DraftRequest.Step.FORK, draft, TABLE, fork));
+        store.createTable(TableDefinition.of(fork, store.definition(TABLE).key()));
         PrimaryKey key = PrimaryKey.of(AttributeValue.of("k"));
         Consumer<String> reads = table -> store.get(new GetRequest(table, key, Projection.ALL, true));
 

@@ -138,7 +138,7 @@ final class DraftTables {
             return slot.description(
                     slot.fork() == null ? slot.origin() : forks.ask(() -> base.describeTable(slot.stored())));
         }
-        TableDescription table = base.describeTable(name);
+        TableDescription table = committed(name);
         if (table.definition().schema().isInCommit()) {
             holds.awaitCommit(name, execution);
             return describe(name);
@@ -157,6 +157,21 @@ final class DraftTables {
                 table.size(),
                 table.indexes(),
                 new TableDescription.SchemaStatus(status.version(), status.guardsWrites(), status.fault()));
+    }
+
+    /** The copies for a change of a key are forks here, so the user needs no right on their names. */
+    private TableDescription committed(String name) {
+        try {
+            return base.describeTable(name);
+        } catch (StoreException failure) {
+            throw failure.code() == ErrorCode.ACCESS_DENIED
+                            && !GuardOwners.original(name).equals(name)
+                    ? new StoreException(
+                            ErrorCode.RESOURCE_NOT_FOUND,
+                            "Requested resource not found: Table: " + name + " not found",
+                            failure)
+                    : failure;
+        }
     }
 
     /** Returns a table that the draft may change. Guards have no hold, so their fork keeps other writers away. A temporary table has no other writers. */

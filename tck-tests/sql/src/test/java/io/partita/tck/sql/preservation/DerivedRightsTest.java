@@ -6,7 +6,6 @@ import static io.partita.tck.sql.preservation.Installation.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.partita.jdbc.PartitaStatement;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.net.URL;
@@ -190,25 +189,24 @@ class DerivedRightsTest {
     })
     void theRowsOfAMigrationFollowTheirTable(String prefix, String kind, String script) throws Exception {
         List<String> answers = new ArrayList<>();
-        try (Connection admin = connect("admin", "driver", prefix);
+        try (Connection admin = connect("admin", kind.equals("journal") ? "released" : "driver", prefix);
                 Statement migration = admin.createStatement()) {
             fill(admin, "pay");
 
-            migration
-                    .unwrap(PartitaStatement.class)
-                    .setProgressListener((stage, done, total) ->
-                            server.sdk().listTablesPaginator().tableNames().stream()
-                                    .filter(table -> table.startsWith(prefix + ".partita_" + kind))
-                                    .forEach(table -> {
-                                        for (String user : List.of("ann", "tenant", "barred")) {
-                                            try (DynamoDbClient sdk = server.sdkOf(user)) {
-                                                answers.add(String.valueOf(
-                                                        catchThrowable(() -> sdk.scan(scan -> scan.tableName(table)))));
-                                                answers.add(String.valueOf(catchThrowable(
-                                                        () -> sdk.deleteTable(drop -> drop.tableName(table)))));
-                                            }
-                                        }
-                                    }));
+            ProgressStages.follow(
+                    migration,
+                    stage -> server.sdk().listTablesPaginator().tableNames().stream()
+                            .filter(table -> table.startsWith(prefix + ".partita_" + kind))
+                            .forEach(table -> {
+                                for (String user : List.of("ann", "tenant", "barred")) {
+                                    try (DynamoDbClient sdk = server.sdkOf(user)) {
+                                        answers.add(String.valueOf(
+                                                catchThrowable(() -> sdk.scan(scan -> scan.tableName(table)))));
+                                        answers.add(String.valueOf(
+                                                catchThrowable(() -> sdk.deleteTable(drop -> drop.tableName(table)))));
+                                    }
+                                }
+                            }));
             for (String sql : script.split("; ", -1)) {
                 migration.execute(sql);
             }

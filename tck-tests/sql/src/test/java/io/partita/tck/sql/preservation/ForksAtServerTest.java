@@ -57,6 +57,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Forks through the protocol, for a user who owns some tables and may only read the others. */
 @Tag("ci")
@@ -88,6 +90,10 @@ class ForksAtServerTest {
                                         "Allow",
                                         "Describe* List* GetResourcePolicy GetItem Scan PutItem UpdateItem DeleteItem CreateTable UpdateTable DeleteTable TagResource",
                                         "own*"),
+                                statement(
+                                        "Allow",
+                                        "DescribeTable ListTagsOfResource GetItem BatchGetItem ConditionCheckItem",
+                                        "children"),
                                 statement("Deny", "BatchGetItem", "own_denied"))));
         admin = lease("admin");
         owner = lease("owner");
@@ -267,5 +273,70 @@ class ForksAtServerTest {
                 ErrorCode.ACCESS_DENIED, () -> store.commit(commit(new Replacement("own_denied", 0, fork, "wages"))));
         assertThatThrownBy(() -> server.sdk().scan(scan -> scan.tableName(fork)))
                 .hasMessageContaining("regular expression");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "driver", "port"})
+    void aMigrationNeedsOnlyTheRightsOnItsTables(String way) throws Exception {
+        try (Connection connection = way.equals("port")
+                ? server.connectToPort("owner", 0, "options=-c%20partita.edition=2")
+                : server.connect("owner", "edition=2&dialect=postgresql&execution=" + way)) {
+            String script = """
+    CREATE TABLE own_a (id INT PRIMARY KEY, code INT UNIQUE, n INT)
+    INSERT INTO own_a VALUES (1, 1, 1), (2, 2, 2)
+    BEGIN
+    ALTER TABLE own_a ALTER id TYPE TEXT
+    CREATE TABLE own_b (id INT PRIMARY KEY, code INT REFERENCES own_a (code) ON DELETE CASCADE, n INT)
+    INSERT INTO own_b VALUES (1, 1, 5), (2, 2, 6)
+    COMMIT
+    BEGIN
+    CREATE UNIQUE INDEX ON own_b (n)
+    SAVEPOINT s
+    TRUNCATE own_b
+    ROLLBACK TO s
+    ALTER TABLE own_a RENAME TO own_c
+    DELETE FROM own_c WHERE id = '1'
+    COMMIT
+    BEGIN
+    CREATE TABLE own_d AS SELECT n FROM own_b
+    DROP TABLE own_b, own_c
+    COMMIT""";
+            script.replace("own_", "own_" + way)
+                    .lines()
+                    .forEach(line -> assertThat(Answers.attempt(connection, line))
+                            .as(line)
+                            .doesNotStartWith("!"));
+            assertThat(Answers.run(connection, "SELECT n FROM own_" + way + "d"))
+                    .isEqualTo("6");
+            Answers.run(connection, "BEGIN");
+            assertThat(Answers.attempt(connection, "ALTER TABLE wages ADD n INT"))
+                    .contains("needs the permissions");
+        }
+    }
+
+    @Test
+    void aDraftDeletesParentsWithoutOwningTheirChildren() throws Exception {
+        try (Connection other = server.connect("admin", "");
+                Connection connection = server.connect("owner", "edition=2")) {
+            Answers.run(
+                    other,
+                    "CREATE TABLE own_parents (id INT PRIMARY KEY)",
+                    "CREATE TABLE children (id INT PRIMARY KEY, parent INT REFERENCES own_parents)",
+                    "INSERT INTO own_parents VALUES (1), (2)",
+                    "INSERT INTO children VALUES (1, 1), (2, 2)",
+                    "DELETE FROM children WHERE id = 2");
+            Answers.run(
+                    connection,
+                    "BEGIN",
+                    "ALTER TABLE own_parents ADD a INT",
+                    "DELETE FROM own_parents WHERE id = 2",
+                    "ALTER TABLE own_parents ADD b INT DEFAULT 1");
+            assertThat(Answers.attempt(connection, "DELETE FROM own_parents WHERE id = 1"))
+                    .startsWith("!23503");
+            assertThat(Answers.run(connection, "COMMIT", "SELECT id FROM own_parents"))
+                    .isEqualTo("1");
+            assertThat(Answers.attempt(other, "INSERT INTO children VALUES (2, 2)"))
+                    .startsWith("!23503");
+        }
     }
 }

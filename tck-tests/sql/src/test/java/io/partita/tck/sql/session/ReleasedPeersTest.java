@@ -5,7 +5,6 @@ import static io.partita.tck.sql.session.Sql.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.system.SystemTable;
-import io.partita.jdbc.PartitaStatement;
 import io.partita.jdbc.open.ConnectionUrl;
 import io.partita.jdbc.open.SharedStores;
 import io.partita.jdbc.open.StoreLease;
@@ -13,8 +12,7 @@ import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import io.partita.tck.fixtures.ServingProcess;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import io.partita.tck.sql.preservation.ProgressStages;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
@@ -26,7 +24,6 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -134,28 +131,15 @@ class ReleasedPeersTest {
                         "BEGIN",
                         "ALTER TABLE bids ADD price INT",
                         "INSERT INTO bids SELECT n, 1 FROM generate_series(1, 1200) g (n)");
-                Method setter = Stream.of(released.getClass()
-                                .getClassLoader()
-                                .loadClass(PartitaStatement.class.getName())
-                                .getMethods())
-                        .filter(method -> method.getName().equals("setProgressListener"))
-                        .findFirst()
-                        .orElseThrow();
+
                 List<String> sums = new ArrayList<>();
-                setter.invoke(
-                        commit,
-                        Proxy.newProxyInstance(
-                                released.getClass().getClassLoader(),
-                                setter.getParameterTypes(),
-                                (listener, method, progress) -> {
-                                    if (progress[0].equals("committing") && sums.isEmpty()) {
-                                        Eventually.holds(
-                                                () -> assertThat(store.items().listTables())
-                                                        .noneMatch(table -> table.startsWith(SystemTable.JOURNAL)));
-                                        sums.add(run(current, "SELECT SUM(price) FROM bids"));
-                                    }
-                                    return null;
-                                }));
+                ProgressStages.follow(commit, stage -> {
+                    if (stage.equals("committing") && sums.isEmpty()) {
+                        Eventually.holds(() -> assertThat(store.items().listTables())
+                                .noneMatch(table -> table.startsWith(SystemTable.JOURNAL)));
+                        sums.add(run(current, "SELECT SUM(price) FROM bids"));
+                    }
+                });
                 commit.execute("COMMIT");
                 assertThat(sums).containsExactly("1200");
             }
