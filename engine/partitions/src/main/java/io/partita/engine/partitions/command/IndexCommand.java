@@ -74,7 +74,8 @@ public sealed interface IndexCommand extends Command {
         public FillEntries {
             // No snapshot has an index that is being filled, so its entries need no time.
             mutations = mutations.stream()
-                    .map(each -> new Mutation(each.sequence(), each.storageKey(), each.entry()))
+                    .map(each ->
+                            each.time() == 0 ? each : new Mutation(each.sequence(), each.storageKey(), each.entry()))
                     .toList();
         }
 

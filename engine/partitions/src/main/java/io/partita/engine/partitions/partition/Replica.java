@@ -20,6 +20,7 @@ import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
 import io.partita.engine.partitions.command.UpkeepCommand;
 import io.partita.engine.partitions.command.WriteRun;
+import io.partita.engine.partitions.index.TouchedEntries;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -100,6 +101,7 @@ public final class Replica implements StateMachine {
     private final ViewSource views;
     private final RecentChanges recent;
     private final ShardWriter shardWriter;
+    private final ImmediateEntries entries;
     private final ItemWriter itemWriter;
     private final TransactionWriter transactionWriter;
     private final CatalogWriter catalogWriter;
@@ -147,8 +149,11 @@ public final class Replica implements StateMachine {
         this.views = new ViewSource(store, time, guards::committed, catalog::committed);
         this.recent = new RecentChanges(storedIndex);
         this.shardWriter = new ShardWriter(writes, time);
+
         this.folding = new LayerFolding(stored, catalog, writes, statistics, shardWriter, time);
-        ImmediateEntries entries = new ImmediateEntries(writes, statistics, changes, isAlone);
+
+        this.entries = new ImmediateEntries(writes, statistics, changes, isAlone);
+
         this.itemWriter = new ItemWriter(
                 catalog,
                 writes,
@@ -265,6 +270,15 @@ public final class Replica implements StateMachine {
     /** The changes that global indexes have yet to take in. */
     public ChangeLog changes() {
         return changes;
+    }
+
+    /** Whether it writes the entries of global indexes together with their items. */
+    public boolean isAlone() {
+        return entries.isEnabled();
+    }
+
+    public TouchedEntries touched() {
+        return entries.touched();
     }
 
     /** The guards for which indexes stand, as committed. */
@@ -515,6 +529,9 @@ public final class Replica implements StateMachine {
         cluster.publish();
         guards.publish();
         catalog.publish();
+        if (otherMetadata) {
+            touched().follow(catalog());
+        }
         // Behind the catalog, so that whoever sees that a partition was split also sees the smaller range.
         statistics.publish();
         // Before the locks, so that a reader that finds an item unlocked also finds its change record.

@@ -1,69 +1,158 @@
 package io.partita.engine.partitions.index.maintenance;
 
 import io.partita.engine.api.Pending;
-import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDescription.Status;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
-import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.catalog.Partition;
+import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.FillEntries;
+import io.partita.engine.partitions.command.IndexCommand.Mutation;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.SystemKeys;
-import io.partita.engine.partitions.partition.changes.ChangeRecord;
-import io.partita.engine.storage.OrderedStore;
+import io.partita.engine.partitions.partition.Replica;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a new global index with the existing items, some at a time, while writes go on. Its progress is in the store,
- * so it continues after a restart.
+ * Fills a new global index with sorted runs of the existing items, while writes go on. The store records the partitions that are done,
+ * so a restart repeats only the others. Any number of threads may take its steps.
  *
- * <p>Each step first notes how far the log has been applied, and then reads its items. All later changes come into the
- * index afterwards and correct what they have changed since, because each removes the entry of the item as it was. So
- * the index agrees with the table in the end, at whatever time the items were read.
+ * <p>The sender of a run first notes how far the log has been applied, and then leaves out the entries that writers have overtaken.
+ * All later changes come into the index afterwards, and each removes the entry of its item as it was. So the index agrees with the
+ * table in the end, at whatever time the items were read.
  */
 final class IndexFill {
-    private static final int MAX_ITEMS = 500;
-    private static final long MAX_BYTES = 1 << 20;
-
+    private final int tableId;
     private final int indexId;
     private final IndexSource source;
+    private final IntFunction<PartitionMaintenance> maintenance;
+    private final long memory;
 
-    IndexFill(int indexId, IndexSource source) {
+    /** The partitions whose end this replica may have yet to apply. */
+    private final Set<Integer> finished = ConcurrentHashMap.newKeySet();
+
+    private @Nullable FillPass current;
+
+    IndexFill(
+            int tableId, int indexId, IndexSource source, IntFunction<PartitionMaintenance> maintenance, long memory) {
+        this.tableId = tableId;
         this.indexId = indexId;
         this.source = source;
+        this.maintenance = maintenance;
+        this.memory = memory;
     }
 
-    /** Reads on in a partition of the table; false if everything in it has been read, or the index is gone. */
-    boolean fillSome(int partition) {
-        // Changes are numbered by the entries of the log. The last change record does not give the number: if the
-        // indexes have taken in all changes and the store has been opened again, that record is gone, and an item may
-        // have belonged to another partition then.
-        long asOf = source.replica().appliedIndex();
-        long version = source.replica().catalog().version();
-        PartitionPlace place = source.place(partition);
-        Index index = place == null ? null : place.table().index(indexId);
-        if (place == null || index == null) {
+    private @Nullable Index unfilledIn(@Nullable Table table) {
+        Index index = table == null ? null : table.index(indexId);
+        return index != null && index.status() == Status.CREATING ? index : null;
+    }
+
+    boolean isNeeded() {
+        return unfilledIn(source.replica().catalog().table(tableId)) != null;
+    }
+
+    /** Takes a step; false if the index has all items that are hosted here, or is gone. */
+    boolean step() {
+        Table table = source.replica().catalog().table(tableId);
+        Index index = unfilledIn(table);
+        FillPass pass = index == null ? null : pass(table);
+        if (pass == null) {
+            release();
             return false;
         }
-        RoutedMutations mutations = new RoutedMutations(partition);
-        byte[] lastKey = read(place, index, asOf, mutations);
-        if (lastKey == null) {
-            finish(place, index);
+        if (!pass.step(table, index, run -> sendInTurn(pass, run))) {
+            // The end of the range in place of a key says that nothing is left to be read.
+            source.propose(pass.partitions().stream()
+                            .<Command>map(each -> new IndexCommand.RecordFill(
+                                    indexId,
+                                    each.id(),
+                                    table.items().range(each.range()).to()))
+                            .toList())
+                    .forEach(Pending::get);
+            pass.partitions().forEach(each -> finished.add(each.id()));
+            pass.abandon();
+        }
+        return true;
+    }
+
+    /** Without change records, a run need not keep its place among the changes of one partition. */
+    private boolean isImmediate() {
+        return source.replica().isAlone() && source.changes().isEmpty();
+    }
+
+    private synchronized @Nullable FillPass pass(Table table) {
+        if (current == null || !current.isValid(source)) {
+            release();
+            Replica replica = source.replica();
+            List<Partition> left = source.partitions(tableId).stream()
+                    .filter(each -> !finished.contains(each.id()))
+                    .filter(each -> !isRecorded(table, each))
+                    .limit(isImmediate() ? Integer.MAX_VALUE : 1)
+                    .toList();
+            if (!left.isEmpty()) {
+                current = new FillPass(
+                        replica,
+                        left,
+                        table.items(),
+                        left.stream().map(each -> unread(table, each)).toList(),
+                        memory);
+            }
+        }
+        return current;
+    }
+
+    private boolean isRecorded(Table table, Partition partition) {
+        return Arrays.equals(
+                table.items().range(partition.range()).to(),
+                source.replica().store().get(SystemKeys.fill(indexId, partition.id())));
+    }
+
+    private KeyRange unread(Table table, Partition partition) {
+        KeyRange range = table.items().range(partition.range());
+        byte[] cursor = source.replica().store().get(SystemKeys.fill(indexId, partition.id()));
+        return cursor == null ? range : range.behind(cursor, false);
+    }
+
+    private boolean sendInTurn(FillPass pass, List<Mutation> run) {
+        return isImmediate()
+                ? send(pass, run)
+                : maintenance.apply(pass.partitions().get(0).id()).whileStill(() -> send(pass, run));
+    }
+
+    private boolean send(FillPass pass, List<Mutation> run) {
+        // Changes are numbered by the entries of the log. The last change record does not give the number, because it
+        // is gone once the indexes have taken it in.
+        Replica replica = source.replica();
+        long asOf = replica.appliedIndex();
+        Catalog catalog = replica.catalog();
+        Table table = catalog.table(tableId);
+        Index index = unfilledIn(table);
+        if (index == null || !pass.isValid(source)) {
             return false;
         }
+        RoutedMutations mutations = new RoutedMutations(pass.partitions().get(0).id());
+        mutations.addRun(
+                index,
+                isImmediate()
+                        ? run
+                        : run.stream()
+                                .filter(each -> !replica.touched()
+                                        .isStale(table, index, each.storageKey(), each.entry(), replica.store()::get))
+                                .toList());
         MaintenanceRound round = new MaintenanceRound(source);
         List<Pending<Result>> proposals =
                 round.add(mutations, (route, range, entries) -> new FillEntries(route, asOf, entries));
         round.send();
-        if (isTakenIn(version, proposals)) {
-            record(partition, lastKey);
-        }
-        return true;
+        return isTakenIn(catalog.version(), proposals);
     }
 
     /** Whether all that was proposed has been done; if not it is worth trying again now. */
@@ -82,44 +171,11 @@ final class IndexFill {
         return !outdated;
     }
 
-    /** The end of the range in place of a key says that nothing is left to be read. */
-    private void finish(PartitionPlace place, Index index) {
-        int partition = place.partition().id();
-        byte[] end = place.table().items().range(place.partition().range()).to();
-        if (index.status() == Status.CREATING
-                && !Arrays.equals(end, source.replica().store().get(SystemKeys.fill(indexId, partition)))) {
-            record(partition, end);
+    /** Gives up what was sorted. A later step reads those partitions again. */
+    synchronized void release() {
+        if (current != null) {
+            current.abandon();
+            current = null;
         }
-    }
-
-    private void record(int partition, byte[] lastKey) {
-        source.propose(List.of(new IndexCommand.RecordFill(indexId, partition, lastKey)))
-                .get(0)
-                .get();
-    }
-
-    /** The key of the last item that was read, or null if there was none. */
-    private byte @Nullable [] read(PartitionPlace place, Index index, long asOf, RoutedMutations mutations) {
-        int partition = place.partition().id();
-        KeyRange range = place.table().items().range(place.partition().range());
-        byte[] cursor = source.replica().store().get(SystemKeys.fill(indexId, partition));
-        if (cursor != null) {
-            range = range.behind(cursor, false);
-        }
-        if (range.isEmpty()) {
-            // It was read to its end when that was further away.
-            return null;
-        }
-        byte[] lastKey = null;
-        long bytes = 0;
-        try (OrderedStore.Entries items = source.replica().store().range(range.from(), range.to(), false)) {
-            for (int i = 0; i < MAX_ITEMS && bytes < MAX_BYTES && items.next(); i++) {
-                Item item = ItemEncoding.decode(items.value());
-                mutations.add(place.table(), index, new ChangeRecord(asOf, null, item));
-                bytes += item.sizeBytes();
-                lastKey = items.key();
-            }
-        }
-        return lastKey;
     }
 }

@@ -7,21 +7,19 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
-import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.IndexCommand.CorrectSizes;
+import io.partita.engine.partitions.load.sort.EntrySorter;
 import io.partita.engine.partitions.partition.PartitionCount;
 import io.partita.engine.partitions.replicaset.IndexBacklog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.locks.Lock;
@@ -54,6 +52,9 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     private final Bounds bounds;
     private final Waits waits;
     private final Map<Integer, PartitionMaintenance> partitions = new ConcurrentHashMap<>();
+
+    /** By the id of the index. */
+    private final Map<Integer, IndexFill> fills = new ConcurrentHashMap<>();
 
     /** Why the last work did not come to its end, or null if it did. */
     private volatile @Nullable RuntimeException lastFailure;
@@ -111,6 +112,7 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
      */
     public void pause() {
         loop.pause();
+        fills.values().forEach(IndexFill::release);
     }
 
     /** Starts to take in changes soon, unless this is paused; quick, and safe to call from anywhere. */
@@ -178,6 +180,12 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     }
 
     private void fillIndexes() {
+        fills.forEach((id, fill) -> {
+            if (!fill.isNeeded()) {
+                fill.release();
+                fills.remove(id);
+            }
+        });
         for (Table table : source.replica().catalog().tables()) {
             for (Index index : table.globalIndexes()) {
                 if (index.status() == Status.CREATING && loop.isActive()) {
@@ -192,29 +200,17 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
      * again after it has failed.
      */
     public void fill(Table table, Index index) {
-        IndexFill fill = new IndexFill(index.id(), source);
-        Set<Integer> filled = new HashSet<>();
-        boolean found = true;
-        while (found && loop.isActive()) {
-            // A partition that was split from another while that was being filled is found the next time.
-            found = false;
-            for (Partition partition : source.partitions(table.id())) {
-                if (filled.add(partition.id())) {
-                    found = true;
-                    fill(partition.id(), fill);
-                }
-            }
-        }
-        if (loop.isActive()) {
-            onFilled.accept(table, index);
-        }
-    }
-
-    private void fill(int partition, IndexFill fill) {
-        PartitionMaintenance maintenance = maintenance(partition);
+        IndexFill fill = fills.computeIfAbsent(
+                index.id(),
+                id -> new IndexFill(
+                        table.id(),
+                        id,
+                        source,
+                        this::maintenance,
+                        source.replica().isAlone() ? 2 * EntrySorter.USUAL_MEMORY : EntrySorter.USUAL_MEMORY / 2));
         boolean more = true;
         while (more && loop.isActive()) {
-            RuntimeException stop = CallLimit.current().reasonToStop(0);
+            RuntimeException stop = CallLimit.current().reasonOfThisThread();
             if (stop != null) {
                 wake();
                 throw new StoreException(
@@ -222,8 +218,13 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
                         stop.getMessage()
                                 + "; the store goes on filling the index, and SHOW INDEXES says when it is active");
             }
-            more = maintenance.whileStill(fill);
+            more = fill.step();
             CallLimit.current().whileBuilding();
+        }
+        if (more) {
+            fill.release();
+        } else if (loop.isActive()) {
+            onFilled.accept(table, index);
         }
     }
 
@@ -336,5 +337,6 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        fills.values().forEach(IndexFill::release);
     }
 }

@@ -99,10 +99,10 @@ final class PartitionMaintenance {
     }
 
     /** Fills an index while no changes are taken in. */
-    boolean whileStill(IndexFill fill) {
+    boolean whileStill(BooleanSupplier fill) {
         lock.lock();
         try {
-            return fill.fillSome(partition);
+            return fill.getAsBoolean();
         } finally {
             lock.unlock();
         }

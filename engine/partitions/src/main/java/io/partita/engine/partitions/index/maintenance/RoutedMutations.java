@@ -40,6 +40,20 @@ final class RoutedMutations {
         }
     }
 
+    /** Adds entries whose keys ascend. */
+    void addRun(Index index, List<Mutation> run) {
+        int from = 0;
+        while (from < run.size()) {
+            Partition target = index.partitions().owner(run.get(from).storageKey());
+            int to = from + 1;
+            while (to < run.size() && target.range().contains(run.get(to).storageKey())) {
+                to++;
+            }
+            byTarget.computeIfAbsent(target, partition -> new ArrayList<>()).addAll(run.subList(from, to));
+            from = to;
+        }
+    }
+
     private void add(Index index, Mutation mutation) {
         Partition target = index.partitions().owner(mutation.storageKey());
         byTarget.computeIfAbsent(target, partition -> new ArrayList<>()).add(mutation);

@@ -19,6 +19,7 @@ import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedTime;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -128,10 +129,14 @@ public final class GlobalIndexWriter {
         }
         writes.at(0);
         IndexSizes sizes = new IndexSizes();
-        for (Mutation mutation : fill.mutations()) {
+        BitSet absent = writes.absent(
+                fill.mutations().stream().map(Mutation::storageKey).toList());
+        for (int i = 0; i < fill.mutations().size(); i++) {
+            Mutation mutation = fill.mutations().get(i);
+            byte[] key = mutation.storageKey();
             byte[] entry = mutation.entry();
-            if (filled == null || entry == null || !immediate.isOvertaken(target.table(), filled, entry, fill.asOf())) {
-                stage(mutation.storageKey(), entry, sizes);
+            if (filled == null || entry == null || !immediate.isStale(target.table(), filled, key, entry)) {
+                replace(key, absent.get(i) ? null : writes.get(key), entry, sizes);
                 markDirty(index, target, mutation);
             }
         }
@@ -167,7 +172,10 @@ public final class GlobalIndexWriter {
     }
 
     private void stage(byte[] storageKey, byte @Nullable [] entry, IndexSizes sizes) {
-        byte[] old = writes.get(storageKey);
+        replace(storageKey, writes.get(storageKey), entry, sizes);
+    }
+
+    private void replace(byte[] storageKey, byte @Nullable [] old, byte @Nullable [] entry, IndexSizes sizes) {
         if (old != null) {
             sizes.entries--;
             sizes.bytes -= ItemEncoding.decode(old).sizeBytes();

@@ -1,17 +1,16 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.encoding.ItemEncoding;
-import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
+import io.partita.engine.partitions.index.TouchedEntries;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
-import java.util.Objects;
 
 /**
  * Stages the entries of global indexes in the commit of their item, which then needs no change record. That takes a replica
@@ -23,8 +22,7 @@ public final class ImmediateEntries {
     private final ChangeLog changes;
     private final boolean isEnabled;
 
-    /** The sequence number of the last change that has met the filling of an index. */
-    private long lastWhileFilling;
+    private final TouchedEntries touched = new TouchedEntries();
 
     public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, boolean isEnabled) {
         this.writes = writes;
@@ -38,26 +36,31 @@ public final class ImmediateEntries {
         return isEnabled && index.status() == Status.ACTIVE;
     }
 
-    /** Whether an item has got another entry since a step of the filling read it. The write has then staged that entry. */
-    boolean isOvertaken(Table table, Index index, byte[] entry, long readAt) {
-        if (lastWhileFilling <= readAt) {
-            return false;
-        }
-        Item read = ItemEncoding.decode(entry);
-        byte[] item = writes.get(Objects.requireNonNull(table.items().keyOf(table.current(read))));
-        IndexEntry now = item == null ? null : IndexEntry.of(index, ItemEncoding.decode(item));
-        return now == null || !now.isStoredAs(read);
+    public boolean isEnabled() {
+        return isEnabled;
+    }
+
+    public TouchedEntries touched() {
+        return touched;
+    }
+
+    /** Whether a step of the filling has to leave an entry out. Change records would correct it afterwards, but here there are none. */
+    boolean isStale(Table table, Index index, byte[] key, byte[] entry) {
+        return isEnabled && touched.isStale(table, index, key, entry, writes::get);
     }
 
     /** Returns false, and stages nothing, while change records of the partition wait, which an older release has left. */
     boolean tryStage(Table table, int partition, ChangeRecord change) {
+        for (Index index : table.globalIndexes()) {
+            if (index.status() == Status.CREATING) {
+                touched.note(index, change.before());
+            }
+        }
         if (!isEnabled || changes.hasEarlier(partition)) {
             return false;
         }
         for (Index index : table.globalIndexes()) {
-            if (!isFilled(index)) {
-                lastWhileFilling = change.sequence();
-            }
+
             stage(table, index, IndexDifference.of(index, change.before(), change.after()));
         }
         return true;

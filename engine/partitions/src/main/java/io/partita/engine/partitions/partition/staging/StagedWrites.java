@@ -9,6 +9,8 @@ import io.partita.engine.storage.key.KeyEncoding;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StagedWrites {
     private static final int FEW = 1024;
+
+    /** So many steps of a walk cost about as much as one lookup. */
+    private static final int STEPS_PER_LOOKUP = 8;
 
     private final OrderedStore store;
     private final WriteBatch batch = new WriteBatch();
@@ -126,6 +132,42 @@ public final class StagedWrites {
             written.add(new Key(batch.changes().get(listed).key()));
         }
         return written.contains(new Key(key));
+    }
+
+    /**
+     * The places of those keys of a run that one walk shows to have no row. It gives up where rows lie much denser than the keys, and
+     * finds none unless the keys ascend.
+     */
+    public BitSet absent(List<byte[]> keys) {
+        BitSet absent = new BitSet(keys.size());
+        if (keys.isEmpty()
+                || IntStream.range(1, keys.size())
+                        .anyMatch(i -> Arrays.compareUnsigned(keys.get(i - 1), keys.get(i)) >= 0)) {
+            return absent;
+        }
+        KeyRange run = new KeyRange(
+                keys.get(0), KeyRange.ofKey(keys.get(keys.size() - 1)).to());
+        try (OrderedStore.Entries rows = store.range(run.from(), run.to(), false)) {
+            byte[] row = rows.next() ? rows.key() : null;
+            for (int next = 0, steps = 0; next < keys.size() && steps < FEW + STEPS_PER_LOOKUP * next; ) {
+                int order = row == null ? 1 : Arrays.compareUnsigned(row, keys.get(next));
+                if (order < 0) {
+                    row = rows.next() ? rows.key() : null;
+                    steps++;
+                } else {
+                    absent.set(next++, order > 0);
+                }
+            }
+        }
+        for (WriteBatch.Change change : batch.changes()) {
+            int place = run.contains(change.key())
+                    ? Collections.binarySearch(keys, change.key(), Arrays::compareUnsigned)
+                    : -1;
+            if (place >= 0) {
+                absent.clear(place);
+            }
+        }
+        return absent;
     }
 
     /** The number in a row, or 0 if there is no row. */
