@@ -132,7 +132,17 @@ final class RemoteStore implements ItemStore, SessionDialler {
 
     @Override
     public CatalogWatch catalogWatch() {
-        return nodes::catalogVersion;
+        return new CatalogWatch() {
+            @Override
+            public long version() {
+                return nodes.catalogVersion();
+            }
+
+            @Override
+            public boolean indexesAnswerForGuards() {
+                return probe.hasIndexedGuards();
+            }
+        };
     }
 
     @Override

@@ -134,6 +134,22 @@ public record PendingChange(
                     schema);
         }
 
+        public Steps withDroppedIndexes(List<String> dropped) {
+            return new Steps(
+                    hidesRows,
+                    truncates,
+                    dropped,
+                    staged,
+                    fills,
+                    removed,
+                    addedIndexes,
+                    announces,
+                    followers,
+                    sweeps,
+                    discarded,
+                    schema);
+        }
+
         public Steps withoutStaged() {
             return withRows(fills, removed);
         }

@@ -74,6 +74,12 @@ public record RowRules(
         return Item.of(attributes);
     }
 
+    /** The value of one hidden attribute in a row that has its generated columns, or null if it has none. It fails as {@link #complete} does. */
+    public @Nullable AttributeValue hiddenKey(String attribute, Item row) {
+        KeyParts key = packed.get(attribute);
+        return key.covers(row) ? pack(attribute, key, row) : null;
+    }
+
     /** Returns a changed row without the values that were generated for it before, so that they go when their inputs do. */
     public Item withoutGenerated(Item changed, @Nullable Item before) {
         if (generated.isEmpty() || before == null) {

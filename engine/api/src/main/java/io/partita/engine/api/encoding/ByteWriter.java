@@ -46,9 +46,13 @@ public final class ByteWriter {
     /** The length and the bytes. */
     public void writeBytes(byte[] source) {
         writeVariable(source.length);
-        reserve(source.length);
-        System.arraycopy(source, 0, bytes, length, source.length);
-        length += source.length;
+        copy(source, 0, source.length);
+    }
+
+    void copy(byte[] source, int from, int to) {
+        reserve(to - from);
+        System.arraycopy(source, from, bytes, length, to - from);
+        length += to - from;
     }
 
     /** Several byte arrays: their number, and each as {@link #writeBytes} does. */

@@ -3,6 +3,7 @@ package io.partita.engine.api.encoding;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.ShapedItem;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -70,6 +71,23 @@ final class EncodedItem implements Item {
             }
         }
         return null;
+    }
+
+    EncodedItem append(String name, AttributeValue value) {
+        int added = ItemSize.utf8Length(name) + ItemSize.of(value);
+        ByteWriter content = new ByteWriter(added + 16);
+        ValueEncoding.write(content, value, 0);
+        ByteWriter entry = new ByteWriter(name.length() + 16);
+        entry.writeString(name);
+        entry.writeVariable(content.length());
+        ByteWriter head = new ByteWriter(values + 16);
+        head.writeByte(ItemEncoding.VERSION);
+        head.writeVariable((long) sizeBytes + added);
+        head.writeVariable(count + 1L);
+        head.writeVariable((long) values - directory + entry.length());
+        head.copy(bytes, directory, values);
+        entry.copy(bytes, values, bytes.length);
+        return new EncodedItem(ByteWriter.concatenated(head, entry, content));
     }
 
     private ItemDirectory entries() {

@@ -92,6 +92,11 @@ public final class ItemEncoding {
         return stamped.put(bytes, bytes.length - body, body).array();
     }
 
+    /** An item with one more attribute, which it must lack, and without commit time and generation. It decodes no value. */
+    public static Item append(Item item, String name, AttributeValue value) {
+        return new EncodedItem(encode(item)).append(name, value);
+    }
+
     /** How many bytes precede the size of an item. */
     static int stampLength(byte version) {
         return version == STAMPED ? 1 + Long.BYTES : version == OF_GENERATION ? 1 + Long.BYTES + Integer.BYTES : 1;

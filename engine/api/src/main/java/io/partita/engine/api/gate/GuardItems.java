@@ -46,6 +46,11 @@ public final class GuardItems {
         return new PrimaryKey(value, PackedBytes.ofScalars(Arrays.asList(row.partition(), row.sort())));
     }
 
+    /** The link of a row. */
+    public static Item link(AttributeValue value, PrimaryKey row) {
+        return Item.of(attributes(linkKey(value, row), row, 0));
+    }
+
     /** The attributes of an item that names a row, or of a stamp if the row is null. The caller may add to them. */
     public static Map<String, AttributeValue> attributes(PrimaryKey key, @Nullable PrimaryKey row, long write) {
         Map<String, AttributeValue> item = new HashMap<>();

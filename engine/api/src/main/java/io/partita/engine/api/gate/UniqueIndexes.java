@@ -4,11 +4,15 @@ import io.partita.engine.api.document.StoredMap;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.packed.PackedBytes;
+import io.partita.engine.api.packed.UnpackedKey;
+import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -39,13 +43,53 @@ public final class UniqueIndexes {
     /** The ids of the constraints that an index can serve. It has to be ordered, because that keeps older releases from opening its directory. */
     public static List<AttributeValue> servedBy(TableDefinition table, IndexDefinition index) {
         KeySchema key = index.key();
-        boolean isFit = index.isGlobal() && key.ordered() && key.partitions().size() == 1 && table.takesAnyIndexKeys();
-        return !isFit
+        return !isFit(table, index)
                 ? List.of()
                 : uniques(table.rules())
                         .filter(unique -> isKeyOf(unique, key, table))
                         .map(unique -> unique.get("id"))
                         .toList();
+    }
+
+    static boolean isFit(TableDefinition table, IndexDefinition index) {
+        return index.isGlobal()
+                && index.key().ordered()
+                && index.key().partitions().size() == 1
+                && table.takesAnyIndexKeys();
+    }
+
+    /** The id and the values in the partition key of a guard. There are none if it has a document, or is so long that it ends in a digest. */
+    public static List<AttributeValue> unpack(AttributeValue guard) {
+        return guard instanceof AttributeValue.BinaryValue packed && packed.bytes().length < PackedBytes.LIMIT
+                ? UnpackedKey.of(packed)
+                : List.of();
+    }
+
+    /**
+     * The key attributes of the entries that stand for a guard. Returns null if the guard is stored, as when the value of a plain column is
+     * NULL, or has a type for which the index has no entry.
+     *
+     * @param guard as {@link #unpack} gives it
+     */
+    public static @Nullable List<AttributeValue> keyOf(
+            KeySchema index, List<AttributeValue> guard, Map<String, Integer> packedCounts) {
+        List<AttributeValue> values = new ArrayList<>();
+        int next = 1;
+        for (KeySchema.KeyAttribute attribute : index.attributes()) {
+            int end = next + packedCounts.getOrDefault(attribute.name(), 1);
+            if (end > guard.size()) {
+                return null;
+            }
+            AttributeValue value = packedCounts.containsKey(attribute.name())
+                    ? PackedBytes.ofScalars(guard.subList(next, end))
+                    : guard.get(next);
+            if (value.type() != attribute.type()) {
+                return null;
+            }
+            values.add(value);
+            next = end;
+        }
+        return next < guard.size() ? null : values;
     }
 
     /**
@@ -84,10 +128,10 @@ public final class UniqueIndexes {
         return keys;
     }
 
-    /** Whether a table has the unique constraint of an id, and keeps it after a change that is under way. */
+    /** Whether a table has the constraint of an id, and keeps it after a change that is under way. */
     public static boolean keeps(TableDefinition table, AttributeValue id) {
         return Stream.of(table.rules(), rulesAfterChange(table))
-                .allMatch(rules -> uniques(rules).anyMatch(unique -> id.equals(unique.get("id"))));
+                .allMatch(rules -> documents(rules.get("constraints")).anyMatch(each -> id.equals(each.get("id"))));
     }
 
     private static Map<String, AttributeValue> rulesAfterChange(TableDefinition table) {
@@ -109,7 +153,7 @@ public final class UniqueIndexes {
                         && id.value().signum() > 0);
     }
 
-    private static Stream<Map<String, AttributeValue>> documents(@Nullable AttributeValue list) {
+    static Stream<Map<String, AttributeValue>> documents(@Nullable AttributeValue list) {
         return elements(list).stream()
                 .flatMap(each ->
                         each instanceof AttributeValue.MapValue map ? Stream.of(map.entries()) : Stream.empty());
@@ -119,12 +163,18 @@ public final class UniqueIndexes {
         return value instanceof AttributeValue.ListValue list ? list.elements() : List.of();
     }
 
-    private static boolean isExactColumn(TableDefinition table, KeySchema.KeyAttribute attribute) {
+    /** Whether guards have the values of a column as its rows do. */
+    public static boolean isExact(ColumnDefinition column) {
+        return column.type() == AttributeType.N
+                || column.type() == AttributeType.B
+                || (column.type() == AttributeType.S
+                        && EXACT_TEXT.matcher(column.typeName()).matches());
+    }
+
+    static boolean isExactColumn(TableDefinition table, KeySchema.KeyAttribute attribute) {
         return table.columns().stream()
-                .anyMatch(column -> column.name().equals(attribute.name())
-                        && column.type() == attribute.type()
-                        && (column.type() != AttributeType.S
-                                || EXACT_TEXT.matcher(column.typeName()).matches()));
+                .anyMatch(column ->
+                        column.name().equals(attribute.name()) && column.type() == attribute.type() && isExact(column));
     }
 
     /** Whether the attributes of a key hold the parts of a constraint in their order, and the first has its condition. */

@@ -17,6 +17,11 @@ record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogW
     }
 
     @Override
+    public boolean indexesAnswerForGuards() {
+        return watch.indexesAnswerForGuards();
+    }
+
+    @Override
     public boolean isInProcess() {
         return watch.isInProcess();
     }

@@ -24,6 +24,14 @@ public interface CatalogWatch {
         return false;
     }
 
+    /**
+     * Whether the engine writes index entries in the commit of their row, and so lets an index answer for guards and links. A single
+     * process does. The first call may ask the endpoint.
+     */
+    default boolean indexesAnswerForGuards() {
+        return false;
+    }
+
     /** Returns the definitions that an engine in this process knows, under their stored names. It does not block. */
     default List<TableDefinition> tables() {
         return List.of();

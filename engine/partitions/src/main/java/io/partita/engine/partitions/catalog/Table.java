@@ -48,6 +48,7 @@ public final class Table {
     private final List<Index> localIndexes;
     private final List<Index> globalIndexes;
     private final List<String> reserved;
+    private final List<String> removed;
 
     /** Computed at its first use; 0 before. */
     private volatile long schemaVersion;
@@ -71,6 +72,7 @@ public final class Table {
         this.indexes = indexes.stream()
                 .map(index -> index.with(definition.settings().conversions()))
                 .toList();
+        this.removed = definition.schema().removed();
         this.reserved = definition.schema().reserved();
         this.localIndexes =
                 this.indexes.stream().filter(index -> !index.isGlobal()).toList();
@@ -149,6 +151,11 @@ public final class Table {
     /** The attributes that no write may store now. */
     public List<String> reserved() {
         return reserved;
+    }
+
+    /** The attributes that a change under way removes, if only because it is taken back. */
+    public List<String> removed() {
+        return removed;
     }
 
     public TimeToLive timeToLive() {

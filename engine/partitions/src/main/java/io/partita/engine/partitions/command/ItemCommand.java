@@ -43,7 +43,11 @@ public sealed interface ItemCommand extends Command {
         }
     }
 
-    /** Changes the item, creating it if it is absent. */
+    /**
+     * Changes the item, creating it if it is absent.
+     *
+     * @param fillsHiddenKeys whether streams and global indexes may pass it over. That needs feature level 6
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record UpdateItem(
             byte[] storageKey,
@@ -51,8 +55,18 @@ public sealed interface ItemCommand extends Command {
             Update update,
             @Nullable Condition condition,
             boolean returnItemOnFailure,
-            long schemaVersion)
+            long schemaVersion,
+            boolean fillsHiddenKeys)
             implements ItemCommand {
+        public UpdateItem(
+                byte[] storageKey,
+                PrimaryKey key,
+                Update update,
+                @Nullable Condition condition,
+                boolean returnItemOnFailure,
+                long schemaVersion) {
+            this(storageKey, key, update, condition, returnItemOnFailure, schemaVersion, false);
+        }
 
         public UpdateItem(
                 byte[] storageKey,

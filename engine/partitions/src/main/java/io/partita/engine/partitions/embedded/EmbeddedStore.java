@@ -6,6 +6,8 @@ import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.gate.LinkIndexes;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.archive.TimedNames;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityContext;
@@ -45,6 +47,7 @@ import io.partita.engine.partitions.transaction.ShareRecovery;
 import io.partita.engine.partitions.upkeep.ConversionSweep;
 import io.partita.engine.partitions.upkeep.ExpirySweep;
 import io.partita.engine.partitions.upkeep.GuardSweep;
+import io.partita.engine.partitions.upkeep.LinkRebuild;
 import io.partita.engine.partitions.upkeep.StreamTrimming;
 import io.partita.engine.storage.OrderedStore;
 import java.security.SecureRandom;
@@ -87,6 +90,8 @@ public final class EmbeddedStore implements CatalogChanges {
     private final Replica replica;
     private final Participants participants;
     private final HeldViews views;
+    private final GuardSweep guards;
+    private final LinkRebuild links;
     private final BackgroundLoop tending;
     private final List<BackgroundLoop> upkeep;
     private final ReplicaSet set;
@@ -131,6 +136,8 @@ public final class EmbeddedStore implements CatalogChanges {
         replica.shares().all().forEach(share -> participants.end(SET, share));
         this.tending = new BackgroundLoop(background, () -> tend(recovery), failure -> TENDING);
         this.views = new HeldViews(System::nanoTime, () -> tending.wakeAfter(TENDING));
+        this.guards = new GuardSweep(replica, unhindered);
+        this.links = new LinkRebuild(replica, callers, guards, new OwnCatalog(replica)::awaitCommit);
         this.upkeep = readOnly ? List.of() : upkeep(unhindered, options, clock);
         IntUnaryOperator chance = bound -> ThreadLocalRandom.current().nextInt(bound);
         DemandMeter meter = options.capacity().throttles() ? new DemandMeter(nanoTime, chance) : null;
@@ -192,7 +199,7 @@ public final class EmbeddedStore implements CatalogChanges {
                 clock::millis);
         StreamTrimming trimming = new StreamTrimming(sets, replica::catalog, clock::millis);
         ConversionSweep conversions = new ConversionSweep(sets);
-        GuardSweep guards = new GuardSweep(replica, unhindered);
+
         return List.of(
                 new BackgroundLoop(background, () -> convert(conversions, clock), failure -> TENDING),
                 new BackgroundLoop(background, () -> guards.step() ? Duration.ZERO : null, failure -> TENDING),
@@ -354,12 +361,19 @@ public final class EmbeddedStore implements CatalogChanges {
                 && alter.definition().settings().conversions().generation() > 0) {
             ordered.raiseFormat(OrderedStore.Format.CONVERSIONS);
         }
+        TableDefinition defined = change instanceof CatalogCommand.AlterTable alter
+                ? alter.definition()
+                : change instanceof CatalogCommand.CreateTable create ? create.definition() : null;
         if (change instanceof CatalogCommand.ForkCommand
-                || (change instanceof CatalogCommand.CreateTable create
-                        && ForkName.isFork(create.definition().name()))) {
+                || (defined != null
+                        && (ForkName.isFork(defined.name()) || defined.tags().containsKey(LinkIndexes.OPTION)))) {
             ordered.raiseFormat(OrderedStore.Format.RUNS);
         }
-        apply(change);
+        if (change instanceof CatalogCommand.DropIndex drop) {
+            links.around(drop, () -> apply(drop));
+        } else {
+            apply(change);
+        }
         watchDrafts();
         upkeep.forEach(loop -> loop.wakeAfter(Duration.ZERO));
     }
@@ -391,6 +405,11 @@ public final class EmbeddedStore implements CatalogChanges {
         if (table != null && index != null) {
             maintenance.fill(table, index);
         }
+    }
+
+    @Override
+    public boolean indexesAnswerForGuards() {
+        return replica.isAlone();
     }
 
     @Override

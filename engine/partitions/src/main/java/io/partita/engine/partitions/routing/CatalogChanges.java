@@ -33,6 +33,11 @@ public interface CatalogChanges {
     /** The replica sets for the partitions of a new table or index. */
     Placement placement();
 
+    /** Whether a new index begins to answer for the guards and links of its key. */
+    default boolean indexesAnswerForGuards() {
+        return false;
+    }
+
     /**
      * Takes a step that follows a change. A caller repeats a call that was UNAVAILABLE, and would then take its own change for that of another.
      *

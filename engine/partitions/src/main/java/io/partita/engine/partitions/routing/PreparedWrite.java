@@ -16,6 +16,7 @@ import io.partita.engine.api.validation.KeyValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.index.HiddenKeys;
 import org.jspecify.annotations.Nullable;
 
 /** A write that has been checked, with the command that does it. What it costs to make is not paid in the log. */
@@ -96,7 +97,8 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
                     update.update(),
                     condition,
                     options.returnItemOnFailure(),
-                    version);
+                    version,
+                    HiddenKeys.areFilledBy(update.update(), table) && tables.hasRuns());
         }
         throw new IllegalStateException("an unknown kind of write: " + request);
     }
@@ -118,6 +120,10 @@ record PreparedWrite(Table table, WriteRequest request, ItemCommand command) {
         // The item of the request needs no decoding.
         Item after = request instanceof WriteRequest.Put put ? put.item() : written.after();
         Consumed consumed = request instanceof WriteRequest.Check
+                        || (command instanceof ItemCommand.UpdateItem update
+                                && update.fillsHiddenKeys()
+                                && table.localIndexes().isEmpty()
+                                && written.before() != null)
                 ? Consumed.written(CapacityUnits.written(written.before(), after))
                 : CapacityUnits.written(table, written.before(), after);
         return new WriteResponse(attributes(written), consumed, written.collectionBytes());

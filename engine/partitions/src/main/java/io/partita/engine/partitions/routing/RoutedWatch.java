@@ -34,6 +34,11 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
     }
 
     @Override
+    public boolean indexesAnswerForGuards() {
+        return changes.indexesAnswerForGuards();
+    }
+
+    @Override
     public boolean isInProcess() {
         return true;
     }

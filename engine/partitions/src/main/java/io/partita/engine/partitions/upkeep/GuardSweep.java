@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the stored guards for which an index stands by now. ALTER TABLE, CHECK TABLE and a restore write them to find duplicates. No writer
- * depends on them any more, so the sweep only frees their space. For one thread.
+ * Deletes the stored guards for which an index stands by now. CHECK TABLE and older drivers write them, and links may be older than their index. No writer
+ * depends on them any more, so the sweep only frees their space.
  */
 public final class GuardSweep {
     private static final int PAGE_ITEMS = 500;
@@ -41,7 +41,7 @@ public final class GuardSweep {
     }
 
     /** Sweeps a page of each guard table that needs it, and returns whether pages are left. */
-    public boolean step() {
+    public synchronized boolean step() {
         IndexedGuards guards = replica.guards();
         passes.keySet().retainAll(guards.guardTables());
         for (int table : guards.guardTables()) {
@@ -56,6 +56,12 @@ public final class GuardSweep {
             passes.put(table, new Pass(constraints, rest == null ? null : sweep(rest, guards)));
         }
         return passes.values().stream().anyMatch(pass -> pass.rest() != null);
+    }
+
+    /** Changes which items are stored between two steps, so that no step deletes one that is needed by then. */
+    synchronized void between(Runnable change) {
+        change.run();
+        passes.clear();
     }
 
     /** Keys are hashed, and a pass ascends. So the last page is a sample that shows whether a pass is due, also after a restart. */

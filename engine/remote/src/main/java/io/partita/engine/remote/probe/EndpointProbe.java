@@ -37,6 +37,8 @@ public final class EndpointProbe implements Supplier<Capabilities> {
     /** Whether a node of this release has said that its cluster has no ordered keys yet. */
     private volatile boolean awaitsUpgrade;
 
+    private volatile boolean hasIndexedGuards;
+
     private record Findings(Product product, Capabilities capabilities) {}
 
     public EndpointProbe(Nodes nodes) {
@@ -69,6 +71,11 @@ public final class EndpointProbe implements Supplier<Capabilities> {
      */
     public boolean isPartita() {
         return findings().product() == Product.PARTITA;
+    }
+
+    /** Whether it is a single server whose indexes answer for guards and links. It fails as {@link #get} does. */
+    public boolean hasIndexedGuards() {
+        return isPartita() && hasIndexedGuards;
     }
 
     /** Asks again while the endpoint is a cluster whose feature level is about to rise, as it does right after its founding. */
@@ -130,6 +137,7 @@ public final class EndpointProbe implements Supplier<Capabilities> {
         try {
             TransactionLimit limit = new TransactionLimit(
                     Integer.parseInt(answer.get("TransactionItems")), Long.parseLong(answer.get("TransactionBytes")));
+            hasIndexedGuards = Boolean.parseBoolean(answer.get("IndexedGuards"));
             awaitsUpgrade = "false".equals(answer.get("OrderedKeys"));
             return plain.atFeatureLevel(Integer.parseInt(answer.getOrDefault("FeatureLevel", "0")))
                     .extended(

@@ -42,6 +42,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.dynamodb.model.CreateTableRequest;
 import software.amazon.awssdk.services.dynamodb.model.DeleteTableResponse;
+import software.amazon.awssdk.services.dynamodb.model.IndexStatus;
 import software.amazon.awssdk.services.dynamodb.model.ListTablesResponse;
 import software.amazon.awssdk.services.dynamodb.model.PolicyNotFoundException;
 import software.amazon.awssdk.services.dynamodb.model.ReplicationGroupUpdate;
@@ -60,6 +61,8 @@ public final class RemoteTableControl {
 
     /** With the default pauses, about 20 seconds. A table that is being restored may take hours. */
     private static final int LOOKS_FOR_A_NEW_TABLE = 17;
+
+    private static final int LOOKS_OF_EQUAL_PAUSE = 16;
 
     private final Nodes nodes;
     private final KnownKeys knownKeys;
@@ -325,10 +328,25 @@ public final class RemoteTableControl {
         }
         TableDefinition now = Descriptions.definition(describe(nodes, add.table()));
         send(TableRequests.addIndex(now, add));
+        if (capabilities.isPartita()) {
+            awaitFilling(add);
+        }
         awaitThat(
                 add.table(),
                 after ->
                         after != null && after.indexes().containsKey(add.index().name()) && isSettled(after));
+    }
+
+    /** Partita fills an index in seconds, so pauses that double at each look would add half of that time. */
+    private void awaitFilling(TableUpdate.AddIndex add) {
+        await(
+                add.table(),
+                LOOKS_OF_EQUAL_PAUSE,
+                now -> now == null
+                        || now.globalSecondaryIndexes().stream()
+                                .noneMatch(index ->
+                                        index.indexName().equals(add.index().name())
+                                                && index.indexStatus() == IndexStatus.CREATING));
     }
 
     /** @param requests makes them of the table as it is */
@@ -576,10 +594,17 @@ public final class RemoteTableControl {
     private void await(
             String table,
             Predicate<software.amazon.awssdk.services.dynamodb.model.@Nullable TableDescription> condition) {
+        await(table, 1, condition);
+    }
+
+    private void await(
+            String table,
+            int looksOfEqualPause,
+            Predicate<software.amazon.awssdk.services.dynamodb.model.@Nullable TableDescription> condition) {
         AcceptedChange.finish(table, () -> {
             for (int looks = 1; !condition.test(look(table)); looks++) {
                 CallLimit.current().whileBuilding();
-                backoff.pause(looks);
+                backoff.pause(1 + (looks - 1) / looksOfEqualPause);
             }
             return table;
         });

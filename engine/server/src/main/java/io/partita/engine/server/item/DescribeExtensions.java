@@ -50,6 +50,8 @@ final class DescribeExtensions implements Operation {
                 String.valueOf(capabilities.featureLevel()),
                 "OrderedKeys",
                 String.valueOf(capabilities.orderedKeys()),
+                "IndexedGuards",
+                String.valueOf(store.catalogWatch().indexesAnswerForGuards()),
                 "SpacedExpiryChanges",
                 String.valueOf(spacesExpiryChanges || capabilities.spacesExpiryChanges())));
     }

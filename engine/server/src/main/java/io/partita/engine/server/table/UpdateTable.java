@@ -189,6 +189,12 @@ final class UpdateTable implements Operation {
         Supplier<TableDescription> settings = () -> configure(now, request, capacity);
         if (shape instanceof TableUpdate.AddIndex add) {
             return states.addIndex(add, settings);
+        } else if (shape instanceof TableUpdate.DropIndex drop
+                && !changesSettings(request)
+                && capacity.equals(CapacityChange.NONE)
+                && now.indexes().get(drop.index()).status() == TableDescription.Status.CREATING) {
+            // As at Amazon, this cancels the filling.
+            return store.updateTable(drop);
         } else if (shape != null) {
             return states.update(table, () -> {
                 TableDescription changed = store.updateTable(shape);

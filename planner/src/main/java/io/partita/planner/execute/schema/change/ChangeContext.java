@@ -1,5 +1,6 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -51,6 +52,10 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
         return store().capabilities().hasGate()
                 && (size.items() > FEW_ROWS || size.bytes() > FEW_BYTES)
                 && !table.definition().settings().replication().isGlobal();
+    }
+
+    boolean indexesAnswerForGuards() {
+        return store().catalogWatch().indexesAnswerForGuards();
     }
 
     ItemStore store() {
@@ -196,7 +201,9 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
             }
             rows += page.scannedCount();
             boolean isQuick = nanoTime() - began < lease.renewal().toNanos() / 2;
-            pageRows = isQuick ? Math.min(MOST_PAGE_ROWS, 4 * pageRows) : Math.max(1, pageRows / 2);
+            pageRows = isQuick
+                    ? Math.min(catalog.isOnPartita() ? Capabilities.WRITES_PER_SYNC : MOST_PAGE_ROWS, 4 * pageRows)
+                    : Math.max(1, pageRows / 2);
             execution()
                     .report(new Execution.Progress(
                             task,

@@ -1,9 +1,11 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -24,8 +26,10 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.CapacityPlan;
 import io.partita.planner.model.plan.RowRewrite;
+import io.partita.planner.model.session.Execution;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +54,11 @@ final class ChangeInPlace {
     private final List<String> added;
     private final boolean hadGuards;
     private final boolean keepsGuards;
+    private final boolean repairs;
+
+    /** The new indexes that are filled before the commit, because they prove a constraint. */
+    private final List<IndexDefinition> earlyIndexes = new ArrayList<>();
+
     private boolean hasWritten;
 
     /** @param repairs whether hidden attributes are computed again although their columns stay */
@@ -57,9 +66,11 @@ final class ChangeInPlace {
             ChangeContext context,
             Settling settling,
             SqlTable before,
-            TableDefinition after,
+            TableDefinition planned,
             RowRewrite rewrite,
             boolean repairs) {
+        TableDefinition after = new IndexableLinks(context).markIn(planned, before);
+        this.repairs = repairs;
         this.context = context;
         this.settling = settling;
         this.completion = settling.completion();
@@ -172,7 +183,7 @@ final class ChangeInPlace {
             alterRecord(steps);
         } else if (isOnline) {
             ChangeLease lease = new ChangeLease(context, before, true);
-            new ChangeOutcome(settling).run(lease, target.name(), () -> runOnline(lease, steps, violations));
+            new ChangeOutcome(settling).run(lease, target.name(), () -> runOnline(lease, steps, capacity, violations));
         } else {
             // Other clients of a document table go on writing while it only gets defaults.
             boolean isExclusive = (before.isSqlTable()
@@ -183,7 +194,7 @@ final class ChangeInPlace {
                             || context.catalog().keepsRules(before));
             ChangeLease lease = new ChangeLease(context, before, isExclusive);
             new ChangeOutcome(settling).run(lease, target.name(), () -> {
-                prepare(lease, steps, whenHeld, violations);
+                prepare(lease, steps, capacity, whenHeld, violations);
                 lease.commit(hasWritten || staged.isEmpty() ? steps : steps.withoutStaged(), target.name());
                 completion.complete(lease);
             });
@@ -191,7 +202,11 @@ final class ChangeInPlace {
         if (fillsOnline) {
             RowRoom.reportLate(context, target, steps.conversion());
         }
-        return steps.addedIndexes().isEmpty() ? IndexWork.missing(target.definition(), before.definition()) : List.of();
+        return steps.addedIndexes().isEmpty()
+                ? IndexWork.missing(target.definition(), before.definition()).stream()
+                        .filter(index -> !earlyIndexes.contains(index))
+                        .toList()
+                : List.of();
     }
 
     private boolean isAkin() {
@@ -224,7 +239,11 @@ final class ChangeInPlace {
                                 .allMatch(name -> before.rules().named(name).isPresent()));
     }
 
-    private void runOnline(ChangeLease lease, Steps steps, BiConsumer<String, QueryException> violations) {
+    private void runOnline(
+            ChangeLease lease,
+            Steps steps,
+            Map<String, CapacityPlan> capacity,
+            BiConsumer<String, QueryException> violations) {
         TableSchema interim = withoutNewLookups();
         if (!isAkin()) {
             lease.hold(undoing(false));
@@ -234,21 +253,109 @@ final class ChangeInPlace {
             lease.admitWrites(undoing(true), interim);
             IndexWork.requireSame(before, lease.table());
             context.writers().release();
-            RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
-            HiddenKeyFill keys = new HiddenKeyFill(context, lease, target, added);
-            context.forEachPageWithinBudget(before, "checking " + before.name(), lease, rows -> {
-                audit.accept(rows);
-                keys.accept(rows);
-            });
-            audit.checkParents(before, UnaryOperator.identity());
+            visitRows(lease, steps, capacity, violations);
             if (!interim.equals(steps.schema())) {
                 awaitWriters(lease::keep);
             }
         } catch (QueryException | StoreException failure) {
-            completion.undo(lease, () -> undoing(true), failure);
+            undo(lease, true, failure);
             throw failure;
         }
         lease.end(steps.schema(), true);
+    }
+
+    /** Checks the rows, and gives them their guards, links, hidden keys and staged values. */
+    private void visitRows(
+            ChangeLease lease,
+            Steps steps,
+            Map<String, CapacityPlan> capacity,
+            BiConsumer<String, QueryException> violations) {
+        boolean keepsRows = !repairs
+                && !steps.changeRows()
+                && target.definition().columns().equals(before.definition().columns())
+                && target.name().equals(before.name());
+        List<IndexAudit> indexed = keepsRows && steps.droppedIndexes().isEmpty() ? indexAudits(lease) : List.of();
+        List<TableConstraint> stored = new ArrayList<>(built);
+        indexed.forEach(each -> stored.remove(each.constraint()));
+        RowAudit audit = new RowAudit(context, lease, target, stored, rewrite, violations);
+        String task = "checking " + before.name();
+        if (!lease.admitsWrites() && !(keepsRows && (added.isEmpty() || context.worksOnline(before)))) {
+            context.forEachPageWithinBudget(before, task, lease, rows -> stage(lease, steps, rows, audit));
+        } else if (audit.needsRows() || !added.isEmpty()) {
+            HiddenKeyFill keys = new HiddenKeyFill(context, lease, target, added);
+            hasWritten = !added.isEmpty();
+            context.forEachPageWithinBudget(before, task, lease, rows -> {
+                audit.accept(rows);
+                keys.accept(rows);
+            });
+        }
+        Set<TableConstraint> proven = new HashSet<>();
+        for (IndexAudit each : indexed) {
+            context.writers().release();
+            addEarly(lease, each.index(), capacity.getOrDefault(each.index().name(), CapacityPlan.NONE));
+            if (each.run(lease, audit, built.contains(each.constraint()))) {
+                proven.add(each.constraint());
+            }
+        }
+        audit.checkParents(
+                before,
+                steps.changeRows() ? row -> StagedRows.finishing(row, steps).applyTo(row) : UnaryOperator.identity(),
+                proven);
+    }
+
+    private List<IndexAudit> indexAudits(ChangeLease lease) {
+        return !lease.isStored()
+                        || lease.table().description().size().items() == 0
+                        || !context.indexesAnswerForGuards()
+                        || !before.definition().takesAnyIndexKeys()
+                        || GuardOwners.guardsOf(
+                                        target.definition(),
+                                        before.description().created())
+                                == null
+                ? List.of()
+                : target.rules().constraints().stream()
+                        .filter(each -> built.contains(each)
+                                || (each instanceof TableConstraint.ForeignKey
+                                        && rewrite.checked().contains(each.name())))
+                        .flatMap(each -> IndexAudit.of(context, before, target, each).stream())
+                        .toList();
+    }
+
+    private void addEarly(ChangeLease lease, IndexDefinition index, CapacityPlan capacity) {
+        if (before.definition().indexes().contains(index) || earlyIndexes.contains(index)) {
+            return;
+        }
+        earlyIndexes.add(index);
+        lease.renew(undoing(true));
+        context.execution()
+                .report(new Execution.Progress(
+                        "building " + index.name(),
+                        0,
+                        lease.table().description().size().items()));
+        boolean isAdded;
+        try {
+            isAdded = new IndexWork(context, lease).add(before.name(), index, capacity, lease::keepWithinCalls);
+        } catch (StoreException failure) {
+            // The store would say that it goes on filling the index.
+            context.execution().checkRunning();
+            throw failure;
+        }
+        if (!isAdded) {
+            earlyIndexes.remove(index);
+        }
+        // This also ends the prepared transactions that have not asked the index.
+        lease.renew(undoing(true));
+        if (!isAdded) {
+            throw StoreException.schemaChanged(before.name());
+        }
+    }
+
+    /** Even a cancelled statement drops its index, which the store would otherwise go on filling. */
+    private void undo(ChangeLease lease, boolean hasRows, RuntimeException failure) {
+        (earlyIndexes.isEmpty() ? CallLimit.current() : CallLimit.none()).apply(() -> {
+            completion.undo(lease, () -> undoing(hasRows), failure);
+            return lease;
+        });
     }
 
     /** No query may find rows by guards that are still incomplete. */
@@ -328,27 +435,29 @@ final class ChangeInPlace {
                 .filter(attribute -> hasRows)
                 .toList();
         return Steps.undoing(
-                written,
-                keepsGuards && !built.isEmpty(),
-                keepsGuards || target.rules().guards() == null
-                        ? List.of()
-                        : List.of(target.rules().guards().name()),
-                before.definition().schema());
+                        written,
+                        keepsGuards && !built.isEmpty(),
+                        keepsGuards || target.rules().guards() == null
+                                ? List.of()
+                                : List.of(target.rules().guards().name()),
+                        before.definition().schema())
+                .withDroppedIndexes(
+                        earlyIndexes.stream().map(IndexDefinition::name).toList());
     }
 
     private void prepare(
-            ChangeLease lease, Steps steps, Runnable whenHeld, BiConsumer<String, QueryException> violations) {
+            ChangeLease lease,
+            Steps steps,
+            Map<String, CapacityPlan> capacity,
+            Runnable whenHeld,
+            BiConsumer<String, QueryException> violations) {
         lease.hold(undoing(true));
         try {
             IndexWork.requireSame(before, lease.table());
             whenHeld.run();
             introduce(lease, steps);
             if (readsRows()) {
-                RowAudit audit = new RowAudit(context, lease, target, built, rewrite, violations);
-                context.forEachPageWithinBudget(
-                        before, "checking " + before.name(), lease, rows -> stage(lease, steps, rows, audit));
-                audit.checkParents(
-                        before, row -> StagedRows.finishing(row, steps).applyTo(row));
+                visitRows(lease, steps, capacity, violations);
                 conversion.finish();
             } else if (!steps.fills().isEmpty() && !context.worksOnline(before)) {
                 context.forEachPage(
@@ -358,7 +467,7 @@ final class ChangeInPlace {
                         rows -> rows.forEach(row -> requireFinishable(row, steps)));
             }
         } catch (QueryException | StoreException failure) {
-            completion.undo(lease, () -> undoing(hasWritten), failure);
+            undo(lease, hasWritten, failure);
             throw failure;
         }
     }

@@ -294,6 +294,19 @@ final class ChangeLease implements Fence, AutoCloseable {
         }
     }
 
+    /** The same from within {@link #around}, after the last write of its calls. Their fence is outdated from then on. */
+    void keepWithinCalls() {
+        table.fence().around(() -> {
+            keep();
+            return table;
+        });
+    }
+
+    /** Renews the lease now, with other steps. */
+    void renew(Steps next) {
+        alter(next, table.name(), table.definition().schema(), false, null);
+    }
+
     /** Makes calls whose writes the store refuses if the lease is lost. They must not write this lease's record. */
     @Override
     public <T> T around(Supplier<T> calls) {

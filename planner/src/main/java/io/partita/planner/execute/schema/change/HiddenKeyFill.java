@@ -3,6 +3,7 @@ package io.partita.planner.execute.schema.change;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.expression.Update;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
@@ -10,10 +11,12 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.write.transaction.MergedWrite;
 import io.partita.planner.model.catalog.SqlTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,24 +29,47 @@ import org.jspecify.annotations.Nullable;
  */
 record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, List<String> attributes) {
 
+    private record Change(PrimaryKey key, Update update, WriteOptions asRead) {}
+
     void accept(List<Item> page) {
-        List<Item> rows =
-                page.stream().filter(row -> !update(row).actions().isEmpty()).toList();
-        if (rows.isEmpty()) {
-            return;
+        Set<String> sources = new TreeSet<>();
+        attributes.forEach(
+                name -> sources.addAll(target.rowRules().packed().get(name).attributes()));
+        KeySchema key = target.definition().key();
+        List<Change> changes = new ArrayList<>();
+        for (Item row : attributes.isEmpty() ? List.<Item>of() : page) {
+            Update update = update(row);
+            if (!update.actions().isEmpty()) {
+                changes.add(new Change(
+                        KeyValues.of(key, row),
+                        update,
+                        new WriteOptions(MergedWrite.asRead(key, row, sources), ReturnValues.NONE, true)));
+            }
         }
-        List<Lock> locks = rows.stream()
-                .map(row -> new Lock(target.name(), key(row), LockMode.FOR_NO_KEY_UPDATE))
-                .toList();
-        if (rows.size() == 1) {
+        if (!changes.isEmpty()) {
+            write(changes);
+        }
+    }
+
+    private void write(List<Change> changes) {
+        List<Lock> locks = !lease.admitsWrites() || context.execution().isInDraft()
+                ? List.of()
+                : changes.stream()
+                        .map(each -> new Lock(target.name(), each.key(), LockMode.FOR_NO_KEY_UPDATE))
+                        .toList();
+        if (changes.size() == 1) {
             context.writers().outwait(locks, lease::keep);
         } else if (!context.writers().take(locks, Duration.ZERO)) {
-            accept(rows.subList(0, rows.size() / 2));
-            accept(rows.subList(rows.size() / 2, rows.size()));
+            write(changes.subList(0, changes.size() / 2));
+            write(changes.subList(changes.size() / 2, changes.size()));
             return;
         }
         List<@Nullable StoreException> refusals = context.send(
-                lease, held -> rows.stream().map(row -> write(held, row)).toList());
+                lease,
+                held -> changes.stream()
+                        .<WriteRequest>map(each -> new WriteRequest.UpdateItem(
+                                target.name(), each.key(), each.update(), held.guard(each.asRead())))
+                        .toList());
         context.writers().release();
         accept(refusals.stream()
                 .filter(Objects::nonNull)
@@ -52,26 +78,18 @@ record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, 
                 .toList());
     }
 
-    private PrimaryKey key(Item row) {
-        return KeyValues.of(target.definition().key(), row);
-    }
-
     private Update update(Item row) {
-        Item complete = attributes.isEmpty() ? row : target.rowRules().complete(row);
-        return new Update(attributes.stream()
-                .filter(name -> !Objects.equals(complete.get(name), row.get(name)))
-                .<Update.Action>map(name -> complete.get(name) == null
-                        ? new Update.Remove(Path.of(name))
-                        : new Update.SetTo(Path.of(name), new Update.Constant(complete.get(name))))
-                .toList());
-    }
-
-    private WriteRequest write(SqlTable held, Item row) {
-        Set<String> sources = new TreeSet<>();
-        attributes.forEach(
-                name -> sources.addAll(target.rowRules().packed().get(name).attributes()));
-        WriteOptions asRead =
-                new WriteOptions(MergedWrite.asRead(target.definition().key(), row, sources), ReturnValues.NONE, true);
-        return new WriteRequest.UpdateItem(target.name(), key(row), update(row), held.guard(asRead));
+        Item generated = target.rowRules().generate(row);
+        List<Update.Action> actions = new ArrayList<>(attributes.size());
+        for (String name : attributes) {
+            AttributeValue value = target.rowRules().hiddenKey(name, generated);
+            if (!Objects.equals(value, row.get(name))) {
+                actions.add(
+                        value == null
+                                ? new Update.Remove(Path.of(name))
+                                : new Update.SetTo(Path.of(name), new Update.Constant(value)));
+            }
+        }
+        return new Update(actions);
     }
 }

@@ -12,9 +12,11 @@ final class IndexProgress extends CallLimit {
     private final ChangeContext context;
     private final String table;
     private final String index;
+    private final Runnable meanwhile;
     private long lookedAt;
 
-    IndexProgress(ChangeContext context, String table, String index) {
+    IndexProgress(ChangeContext context, String table, String index, Runnable meanwhile) {
+        this.meanwhile = meanwhile;
         this.context = context;
         this.table = table;
         this.index = index;
@@ -29,6 +31,10 @@ final class IndexProgress extends CallLimit {
     /** Amazon's sizes are hours old, so they show no progress. */
     @Override
     public void whileBuilding() {
+        outer.apply(() -> {
+            meanwhile.run();
+            return table;
+        });
         if (!context.catalog().isOnPartita() || context.nanoTime() - lookedAt < IndexWork.POLL.toNanos()) {
             return;
         }

@@ -57,9 +57,16 @@ record IndexWork(ChangeContext context, Fence fence) {
 
     /** The table once none of its indexes is being built or dropped. */
     TableDescription awaitIdle(String table) {
+        return awaitIdle(table, null);
+    }
+
+    /** @param dropped an index that need not be filled first, or null */
+    private TableDescription awaitIdle(String table, @Nullable String dropped) {
         while (true) {
             TableDescription now = context.store().describeKeys(table);
-            if (now.indexes().values().stream()
+            if (now.indexes().keySet().stream()
+                    .filter(name -> !name.equals(dropped))
+                    .map(now.indexes()::get)
                     .noneMatch(index -> index.status() == TableDescription.Status.CREATING
                             || index.status() == TableDescription.Status.DELETING)) {
                 return now;
@@ -70,8 +77,13 @@ record IndexWork(ChangeContext context, Fence fence) {
 
     /** Returns false if the table has an index of that name already. */
     boolean add(String table, IndexDefinition index, CapacityPlan capacity) {
+        return add(table, index, capacity, () -> {});
+    }
+
+    /** @param meanwhile runs now and then while the index is being filled */
+    boolean add(String table, IndexDefinition index, CapacityPlan capacity, Runnable meanwhile) {
         context.writers().release();
-        IndexProgress progress = new IndexProgress(context, table, index.name());
+        IndexProgress progress = new IndexProgress(context, table, index.name(), meanwhile);
         TableDescription built = progress.apply(
                 () -> update(new TableUpdate.AddIndex(table, index, capacity.change()), index.name(), true));
         if (built == null) {
@@ -90,7 +102,8 @@ record IndexWork(ChangeContext context, Fence fence) {
     /** The table afterwards, or null if there was nothing to do. Another client may begin a change between the look and the request, which is then refused. */
     private @Nullable TableDescription update(TableUpdate update, String index, boolean isWanted) {
         while (true) {
-            TableDescription before = awaitIdle(update.table());
+            TableDescription before =
+                    awaitIdle(update.table(), !isWanted && context.indexesAnswerForGuards() ? index : null);
             if (before.definition().index(index).isPresent() == isWanted) {
                 return null;
             }

@@ -2,8 +2,10 @@ package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.gate.GuardItems;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.KeySchema;
@@ -25,6 +27,7 @@ import io.partita.planner.model.expression.Arguments;
 import io.partita.planner.model.expression.ScalarText;
 import io.partita.planner.model.expression.Truth;
 import io.partita.planner.model.plan.RowRewrite;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -78,13 +81,65 @@ final class RowAudit {
     /** Takes rows as they are going to be. */
     void accept(List<Item> rows) {
         rows.forEach(this::check);
-        for (TableConstraint constraint : built) {
-            if (constraint instanceof TableConstraint.Unique) {
-                guard(constraint, rows);
-            } else if (constraint instanceof ForeignKey key && key.hasLinks()) {
-                link(reference(key), rows);
+        built.forEach(constraint -> build(constraint, rows));
+    }
+
+    /** Whether {@link #accept} has anything to do. */
+    boolean needsRows() {
+        return !rewrite.required().isEmpty()
+                || !Collections.disjoint(
+                        rewrite.checked(), target.rowRules().checks().keySet())
+                || built.stream().anyMatch(each -> !(each instanceof ForeignKey key) || key.hasLinks());
+    }
+
+    boolean checks(TableConstraint constraint) {
+        return rewrite.checked().contains(constraint.name());
+    }
+
+    /** Writes the guards or links of some rows. */
+    void build(TableConstraint constraint, List<Item> rows) {
+        if (constraint instanceof TableConstraint.Unique) {
+            guard(constraint, rows);
+        } else if (constraint instanceof ForeignKey key && key.hasLinks()) {
+            link(reference(key), rows);
+        }
+    }
+
+    /** The values of a row's guard or link, or null if it has none. */
+    @Nullable
+    List<@Nullable AttributeValue> values(TableConstraint constraint, Item row) {
+        return constraint instanceof ForeignKey key
+                ? reference(key).valuesOfChild(row)
+                : target.rowRules().uniques().get(constraint.name()).known(row);
+    }
+
+    void reportDuplicate(TableConstraint constraint, Item row) {
+        violations.accept(
+                constraint.name(),
+                ConstraintErrors.duplicate(
+                        target, constraint.name(), target.rowRules().uniques().get(constraint.name()), row));
+    }
+
+    /** Whether the parents of all these children are stored. It reports nothing. */
+    boolean haveParents(ForeignKey key, List<Item> children) {
+        Reference reference = reference(key);
+        for (int from = 0; from < children.size(); from += BatchGetRequest.MAX_KEYS) {
+            List<Item> some = children.subList(from, Math.min(children.size(), from + BatchGetRequest.MAX_KEYS));
+            context.execution().checkRunning();
+            lease.keep();
+            StoredItems parents = new StoredItems(context.store());
+            fetch(
+                    parents,
+                    reference.firstKey(),
+                    some.stream().map(reference::firstRead).filter(Objects::nonNull));
+            if (some.stream()
+                    .anyMatch(row -> reference.findParent(
+                                    row, parents::peek, context.reads().arguments())
+                            == null)) {
+                return false;
             }
         }
+        return true;
     }
 
     private void check(Item row) {
@@ -135,8 +190,7 @@ final class RowAudit {
             if (taken != null
                     && (taken.item() == null || !Guards.row(taken.item()).equals(key(valued.get(i))))
                     && (!lease.admitsWrites() || isStillTaken(constraint, parts, valued.get(i)))) {
-                violations.accept(
-                        constraint.name(), ConstraintErrors.duplicate(target, constraint.name(), parts, valued.get(i)));
+                reportDuplicate(constraint, valued.get(i));
                 ItemId guard = Guards.of(target).guard(constraint, parts.known(valued.get(i)));
                 PrimaryKey row = key(valued.get(i));
                 sharing.add(Guards.share(guard, 0));
@@ -224,8 +278,13 @@ final class RowAudit {
      * @param finished makes one of its items what it is going to be
      */
     void checkParents(SqlTable stored, UnaryOperator<Item> finished) {
+        checkParents(stored, finished, Set.of());
+    }
+
+    /** The same without the foreign keys that the rows are known to keep. */
+    void checkParents(SqlTable stored, UnaryOperator<Item> finished, Set<TableConstraint> proven) {
         List<Reference> references = target.rules().all(ForeignKey.class).stream()
-                .filter(key -> rewrite.checked().contains(key.name()))
+                .filter(key -> checks(key) && !proven.contains(key))
                 .map(this::reference)
                 .toList();
         List<UniqueKey> timeKeys = Stream.concat(Stream.of(UniqueKey.primary(target)), UniqueKey.guarded(target))
@@ -236,6 +295,7 @@ final class RowAudit {
         }
         Arguments arguments = context.reads().arguments();
         UnaryOperator<ItemId> place = id -> id.table().equals(target.name()) ? new ItemId(stored.name(), id.key()) : id;
+        FoundParents found = new FoundParents();
         context.forEachPage(stored, "checking the keys of " + target.name(), lease, page -> {
             StoredItems parents = new StoredItems(context.store());
             Function<ItemId, @Nullable Item> reader = id -> {
@@ -257,7 +317,7 @@ final class RowAudit {
             for (Reference reference : references) {
                 List<Item> children = page.stream()
                         .map(finished)
-                        .filter(row -> reference.valuesOfChild(row) != null)
+                        .filter(row -> !found.has(reference.key(), row) && reference.valuesOfChild(row) != null)
                         .toList();
                 fetch(
                         parents,
@@ -271,7 +331,10 @@ final class RowAudit {
                                 row,
                                 reader,
                                 (seen, rest) -> reference.valuesOfChild(seen) != null
-                                        && reference.findParent(seen, rest, arguments) == null))
+                                        && !found.test(
+                                                reference.key(),
+                                                seen,
+                                                () -> reference.findParent(seen, rest, arguments) != null)))
                         .forEach(row ->
                                 violations.accept(reference.key().name(), ConstraintErrors.orphan(reference, row)));
             }

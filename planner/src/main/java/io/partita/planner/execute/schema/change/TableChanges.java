@@ -271,7 +271,8 @@ public final class TableChanges {
         String name = declared.name();
         TableRules rules =
                 context.withGuardTable(TableRules.of(declared.schema()), name, TableRules.GuardTable.NO_OWNER, false);
-        TableDefinition definition = declared.withSchema(rules.in(declared.schema()));
+        TableDefinition definition =
+                new IndexableLinks(context).markIn(declared.withSchema(rules.in(declared.schema())), null);
         boolean isRelated =
                 rules.needGuards() || !RelatedTables.parents(rules, name).isEmpty();
         if (rows == null && !isRelated) {

@@ -340,6 +340,11 @@ public final class DraftStore implements ItemStore {
             }
 
             @Override
+            public boolean indexesAnswerForGuards() {
+                return shared.indexesAnswerForGuards();
+            }
+
+            @Override
             public boolean isInProcess() {
                 return shared.isInProcess();
             }

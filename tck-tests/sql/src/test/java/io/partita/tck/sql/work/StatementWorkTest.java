@@ -33,12 +33,12 @@ final class StatementWorkTest {
             UPDATE_INDEXED             4       177         1         0         0         1         1         0
             INSERT_PLAIN               3       125         1         0         0         1         1         0
             INSERT_UNIQUE              5       229         1         1         0         1         1         0
-            INSERT_CHILD              10       532         4         0         0         1         1         0
+            INSERT_CHILD               8       383         3         0         0         1         1         0
             INSERT_TWO_ROWS            4       200         2         0         0         1         1         0
-            SELL                      18       919        16         0         0         1         1         0
+            SELL                      16       770        15         0         0         1         1         0
             PGBENCH                    9       455         9         0         0         1         1         0
-            BATCH_OF_100             517     40668       400         0         0         1         1         0
-            COPY_OF_100              520     41151       602         0         0         1         1         0
+            BATCH_OF_100             413     28397       300         0         0         1         1         0
+            COPY_OF_100              416     28880       502         0         0         1         1         0
             LOCK_500                   4       604      1004        16      1000         1         1         0
             LOCK_AND_UPDATE            5       163         6         0         0         1         1         0
             """;

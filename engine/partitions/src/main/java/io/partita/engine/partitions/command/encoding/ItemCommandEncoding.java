@@ -38,7 +38,9 @@ public final class ItemCommandEncoding {
     private static final int HAS_SORT = 4;
     private static final int IS_GUARDED = 8;
     private static final int IS_EXPIRY = 16;
-    private static final int ALL_FLAGS = HAS_CONDITION | RETURNS_ITEM | HAS_SORT | IS_GUARDED | IS_EXPIRY;
+    private static final int FILLS_HIDDEN_KEYS = 32;
+    private static final int ALL_FLAGS =
+            HAS_CONDITION | RETURNS_ITEM | HAS_SORT | IS_GUARDED | IS_EXPIRY | FILLS_HIDDEN_KEYS;
 
     /** For what has no length of its own. */
     private static final int ROOM = 32;
@@ -62,7 +64,11 @@ public final class ItemCommandEncoding {
             writer.writeBytes(item);
         } else if (command instanceof UpdateItem update) {
             AttributeValue sort = update.key().sort();
-            writer = begin(UPDATE, room + EXPRESSION_ROOM, command, sort == null ? 0 : HAS_SORT);
+            writer = begin(
+                    UPDATE,
+                    room + EXPRESSION_ROOM,
+                    command,
+                    (sort == null ? 0 : HAS_SORT) | (update.fillsHiddenKeys() ? FILLS_HIDDEN_KEYS : 0));
             ValueEncoding.write(writer, update.key().partition());
             if (sort != null) {
                 ValueEncoding.write(writer, sort);
@@ -102,7 +108,7 @@ public final class ItemCommandEncoding {
     public static ItemCommand read(int kind, ByteReader reader) {
         int flags = reader.readByte();
         if ((flags & ~ALL_FLAGS) != 0
-                || (kind != UPDATE && (flags & HAS_SORT) != 0)
+                || (kind != UPDATE && (flags & (HAS_SORT | FILLS_HIDDEN_KEYS)) != 0)
                 || (kind != DELETE && (flags & IS_EXPIRY) != 0)) {
             throw reader.corrupt("its flags are " + flags);
         }
@@ -127,7 +133,8 @@ public final class ItemCommandEncoding {
                         UpdateEncoding.read(reader),
                         condition(flags, reader),
                         returnsItem,
-                        version);
+                        version,
+                        (flags & FILLS_HIDDEN_KEYS) != 0);
             case DELETE ->
                 new DeleteItem(storageKey, condition(flags, reader), returnsItem, version, (flags & IS_EXPIRY) != 0);
             case CHECK -> new CheckItem(storageKey, condition(flags, reader), returnsItem, version);

@@ -3,11 +3,9 @@ package io.partita.engine.partitions.partition.guards;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.gate.GuardOwners;
+import io.partita.engine.api.gate.LinkIndexes;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.packed.PackedBytes;
-import io.partita.engine.api.packed.UnpackedKey;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
@@ -26,22 +24,26 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The guards of one catalog for which the entries of an index stand. Immutable. */
+/** The guards and links of one catalog for which the entries of an index stand. Safe for any number of threads. */
 public final class IndexedGuards {
     /** Those of a cluster, whose entries arrive after the commit of their row. */
-    public static final IndexedGuards NONE = new IndexedGuards(Map.of());
+    public static final IndexedGuards NONE = new IndexedGuards(Map.of(), new LinkStorage());
 
     private final Map<Integer, Served> byGuardTable;
+    private final LinkStorage storage;
 
     /** A guard table, the table that holds it, and the indexes of that table by the ids of the constraints that they serve. */
     private record Served(
-            Table guards, Table owner, Map<AttributeValue, Index> indexes, Map<String, Integer> packedCounts) {}
+            Table guards, Table owner, Map<AttributeValue, Serving> indexes, Map<String, Integer> packedCounts) {}
 
-    private IndexedGuards(Map<Integer, Served> byGuardTable) {
+    private record Serving(Index index, boolean isForeignKey) {}
+
+    private IndexedGuards(Map<Integer, Served> byGuardTable, LinkStorage storage) {
+        this.storage = storage;
         this.byGuardTable = byGuardTable;
     }
 
-    static IndexedGuards of(Catalog catalog) {
+    static IndexedGuards of(Catalog catalog, LinkStorage storage) {
         Map<Integer, Served> all = new HashMap<>();
         Map<String, Table> owners = new HashMap<>();
         for (Table owner : catalog.tables()) {
@@ -68,7 +70,7 @@ public final class IndexedGuards {
             }
         }
         all.values().removeIf(served -> served.indexes().isEmpty());
-        return new IndexedGuards(Map.copyOf(all));
+        return new IndexedGuards(Map.copyOf(all), storage);
     }
 
     private static @Nullable String guardsOf(Table owner) {
@@ -88,15 +90,25 @@ public final class IndexedGuards {
         }
     }
 
-    private static Map<AttributeValue, Index> indexes(Table owner) {
-        Map<AttributeValue, Index> indexes = new HashMap<>();
+    private static Map<AttributeValue, Serving> indexes(Table owner) {
+        Map<AttributeValue, Serving> indexes = new HashMap<>();
         for (Index index : owner.globalIndexes()) {
             if (index.status() == TableDescription.Status.ACTIVE) {
                 UniqueIndexes.servedBy(owner.definition(), index.definition())
-                        .forEach(id -> indexes.putIfAbsent(id, index));
+                        .forEach(id -> indexes.putIfAbsent(id, new Serving(index, false)));
+                LinkIndexes.servedBy(owner.definition(), index.definition())
+                        .forEach(id -> indexes.putIfAbsent(id, new Serving(index, true)));
             }
         }
         return indexes;
+    }
+
+    public LinkStorage storage() {
+        return storage;
+    }
+
+    private LinkStorage.Phase phase(Serving serving) {
+        return serving.isForeignKey() ? storage.of(serving.index()) : LinkStorage.Phase.INDEXED;
     }
 
     /** The ids of the guard tables of which indexes serve some constraints. */
@@ -122,6 +134,7 @@ public final class IndexedGuards {
                     && guards.name().equals(served.guards().name())
                     && served.indexes().keySet().stream()
                             .anyMatch(constraint -> !later.constraints(id).contains(constraint)
+                                    && phase(served.indexes().get(constraint)) != LinkStorage.Phase.STORED
                                     && UniqueIndexes.keeps(owner.definition(), constraint))) {
                 incomplete.add(guards);
             }
@@ -131,53 +144,44 @@ public final class IndexedGuards {
 
     /** The value whose guard or link has a storage key, or null if the item of that key is stored. */
     public @Nullable IndexedValue valueOf(byte[] storageKey) {
+        IndexedValue value = valueOf(storageKey, LinkStorage.Phase.INDEXED);
+        return value == null || value.isStamp(storageKey) ? null : value;
+    }
+
+    /** @param last the last phase in which the index counts */
+    private @Nullable IndexedValue valueOf(byte[] storageKey, LinkStorage.Phase last) {
         Served served =
                 byGuardTable.isEmpty() || storageKey.length <= Keyspace.KEY_AT || storageKey[0] != Space.ITEMS.code()
                         ? null
                         : byGuardTable.get(Keyspace.idOf(storageKey));
-        // The key of a long value ends in a digest.
-        if (served == null
-                || !(KeyEncoding.read(ByteBuffer.wrap(storageKey).position(Keyspace.KEY_AT))
-                        instanceof AttributeValue.BinaryValue packed)
-                || packed.bytes().length >= PackedBytes.LIMIT) {
+        if (served == null) {
             return null;
         }
-        List<AttributeValue> parts = UnpackedKey.of(packed);
-        Index index = parts.isEmpty() ? null : served.indexes().get(parts.get(0));
-        KeyRange entries =
-                index == null ? null : entries(index.keyspace(), parts.subList(1, parts.size()), served.packedCounts());
-        return entries == null
+        AttributeValue packed = KeyEncoding.read(ByteBuffer.wrap(storageKey).position(Keyspace.KEY_AT));
+        List<AttributeValue> parts = UniqueIndexes.unpack(packed);
+        Serving serving = parts.isEmpty() ? null : served.indexes().get(parts.get(0));
+        if (serving == null || phase(serving).compareTo(last) > 0) {
+            return null;
+        }
+        Keyspace index = serving.index().keyspace();
+        List<AttributeValue> values = UniqueIndexes.keyOf(index.key(), parts, served.packedCounts());
+        return values == null
                 ? null
-                : new IndexedValue(served.guards().items(), packed, served.owner(), index.keyspace(), entries);
+                : new IndexedValue(
+                        served.guards().items(),
+                        packed,
+                        served.owner(),
+                        index,
+                        entries(index, values),
+                        serving.isForeignKey());
     }
 
     /** The same for the range of a query. A scan shows only stored items. */
     public @Nullable IndexedValue valueOf(KeyRange range) {
-        return range.isOfOneHash() ? valueOf(range.from()) : null;
+        return range.isOfOneHash() ? valueOf(range.from(), LinkStorage.Phase.STORING) : null;
     }
 
-    /** Returns null if the value of a plain column is NULL, or has a type for which the index has no entry. */
-    private static @Nullable KeyRange entries(
-            Keyspace index, List<AttributeValue> parts, Map<String, Integer> packedCounts) {
-        List<AttributeValue> values = new ArrayList<>();
-        int next = 0;
-        for (KeySchema.KeyAttribute attribute : index.key().attributes()) {
-            int end = next + packedCounts.getOrDefault(attribute.name(), 1);
-            if (end > parts.size()) {
-                return null;
-            }
-            AttributeValue value = packedCounts.containsKey(attribute.name())
-                    ? PackedBytes.ofScalars(parts.subList(next, end))
-                    : parts.get(next);
-            if (value.type() != attribute.type()) {
-                return null;
-            }
-            values.add(value);
-            next = end;
-        }
-        if (next < parts.size()) {
-            return null;
-        }
+    private static KeyRange entries(Keyspace index, List<AttributeValue> values) {
         KeyBuffer prefix = index.begin(values.get(0));
         values.subList(1, values.size()).forEach(value -> KeyEncoding.append(prefix, value));
         return KeyRange.ofPrefix(prefix.toByteArray());

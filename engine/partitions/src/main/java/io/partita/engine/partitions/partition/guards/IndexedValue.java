@@ -22,12 +22,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param packed the partition key in the guard table
  * @param entries where the index has the rows with this value
+ * @param isForeignKey whether it is the value of a foreign key instead. Each entry then stands for a link, and the stamp is stored
  */
-public record IndexedValue(Keyspace guards, AttributeValue packed, Table owner, Keyspace index, KeyRange entries) {
+public record IndexedValue(
+        Keyspace guards, AttributeValue packed, Table owner, Keyspace index, KeyRange entries, boolean isForeignKey) {
 
     /** The item of a storage key of this value, or null. Links are written blindly and found by a query, so only the guard has one. */
     public @Nullable Item get(byte[] storageKey, OrderedReads state) {
         return Arrays.equals(storageKey, guards.keyOf(guardKey())) ? guard(state) : null;
+    }
+
+    boolean isStamp(byte[] storageKey) {
+        return isForeignKey && Arrays.equals(storageKey, guards.keyOf(guardKey()));
     }
 
     private PrimaryKey guardKey() {
@@ -49,7 +55,7 @@ public record IndexedValue(Keyspace guards, AttributeValue packed, Table owner, 
         }
     }
 
-    private PrimaryKey row(OrderedStore.Entries rows) {
+    PrimaryKey row(OrderedStore.Entries rows) {
         return owner.key().keyOf(owner.current(ItemEncoding.decode(rows.value())));
     }
 
@@ -72,6 +78,9 @@ public record IndexedValue(Keyspace guards, AttributeValue packed, Table owner, 
 
     /** The guard and the links within a range of the guard table. The caller closes the walk. */
     public OrderedStore.Entries range(KeyRange range, boolean descending, OrderedReads state) {
+        if (isForeignKey) {
+            return new IndexedLinks(this, range, descending, state);
+        }
         Item guard = guard(state);
         OrderedStore.Entries rows = state.range(entries.from(), entries.to(), descending);
         return new OrderedStore.Entries() {
@@ -81,9 +90,7 @@ public record IndexedValue(Keyspace guards, AttributeValue packed, Table owner, 
             public boolean next() {
                 while (guard != null && rows.next()) {
                     PrimaryKey row = row(rows);
-                    item = row.equals(GuardItems.row(guard))
-                            ? guard
-                            : Item.of(GuardItems.attributes(GuardItems.linkKey(packed, row), row, 0));
+                    item = row.equals(GuardItems.row(guard)) ? guard : GuardItems.link(packed, row);
                     if (range.contains(key())) {
                         return true;
                     }

@@ -30,7 +30,7 @@ public final class StagedGuards {
         this.writes = writes;
         this.changes = changes;
         this.isEnabled = isEnabled;
-        this.staged = isEnabled ? IndexedGuards.of(catalog.committed()) : IndexedGuards.NONE;
+        this.staged = isEnabled ? IndexedGuards.of(catalog.committed(), new LinkStorage()) : IndexedGuards.NONE;
         this.committed = staged;
     }
 
@@ -45,7 +45,7 @@ public final class StagedGuards {
      */
     public void follow(long version, Consumer<Table> drop) {
         if (isEnabled) {
-            IndexedGuards next = IndexedGuards.of(catalog.staged());
+            IndexedGuards next = IndexedGuards.of(catalog.staged(), staged.storage());
             staged.incompleteIn(catalog.staged(), next).forEach(drop);
             catalog.staged().tables().stream()
                     .filter(table -> table.version() > version
@@ -77,6 +77,9 @@ public final class StagedGuards {
      * @throws StoreException THROTTLED while the index lacks changes that an older release has left
      */
     public @Nullable Item read(IndexedValue value, byte[] storageKey) {
+        if (value.isForeignKey()) {
+            return null;
+        }
         for (Partition partition : value.owner().partitions().partitions()) {
             if (changes.hasEarlier(partition.id())) {
                 throw new StoreException(

@@ -1,6 +1,8 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -64,6 +66,18 @@ public final class ImmediateEntries {
             stage(table, index, IndexDifference.of(index, change.before(), change.after()));
         }
         return true;
+    }
+
+    /** Counts attributes that an item has got and its entries have not, because the next write subtracts them with the rest of the item. */
+    void countGrowth(Table table, Item item, long bytes) {
+        for (Index index : table.globalIndexes()) {
+            byte[] key = isEnabled && index.definition().projection().kind() == IndexProjection.Kind.ALL
+                    ? index.keyspace().keyOf(item)
+                    : null;
+            if (key != null) {
+                statistics.add(index.partitions().owner(key).id(), index.id(), 0, bytes);
+            }
+        }
     }
 
     private void stage(Table table, Index index, IndexDifference difference) {

@@ -5,6 +5,7 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Expiry;
+import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
@@ -16,6 +17,7 @@ import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionId;
+import io.partita.engine.partitions.index.HiddenKeys;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.keyspace.Journal;
@@ -114,9 +116,32 @@ public final class ItemWriter {
 
     public Result stage(long sequence, long time, ItemCommand command) {
         Change change = change(command, null, false);
+        if (command instanceof ItemCommand.UpdateItem update
+                && update.fillsHiddenKeys()
+                && addsOnlyHiddenKeys(update, change)) {
+            ChangeRecord filled = new ChangeRecord(sequence, change.stored(), change.after(), null, time);
+            return new Result.Written(
+                    change.before(),
+                    change.after(),
+                    stage(change.place(), change.storageKey(), filled, Cause.HIDDEN_KEYS, null));
+        }
         return command instanceof ItemCommand.MergeItem merge
                 ? merge(new ChangeRecord(sequence, change.stored(), change.after(), null, time), merge)
                 : stage(sequence, time, null, change);
+    }
+
+    /** An item of an earlier generation is converted too, which streams and indexes have to see. */
+    private static boolean addsOnlyHiddenKeys(ItemCommand.UpdateItem update, Change change) {
+        Item stored = change.stored();
+        if (stored == null || ItemGenerations.isOutdated(change.place().table().conversions(), stored)) {
+            return false;
+        }
+        for (Update.Action action : update.update().actions()) {
+            if (stored.get(action.path().attribute()) != null) {
+                return false;
+            }
+        }
+        return HiddenKeys.areFilledBy(update.update(), change.place().table());
     }
 
     private Result merge(ChangeRecord change, ItemCommand.MergeItem merge) {
@@ -306,7 +331,8 @@ public final class ItemWriter {
     private enum Cause {
         REQUEST,
         EXPIRY,
-        CONVERSION
+        CONVERSION,
+        HIDDEN_KEYS
     }
 
     /**
@@ -383,10 +409,14 @@ public final class ItemWriter {
         if (journal != null) {
             writes.batch().put(journal.key(change.time(), storageKey), encoded == null ? new byte[0] : encoded);
         }
-        if (!table.globalIndexes().isEmpty() && !entries.tryStage(table, partition, change)) {
-            changes.append(writes.batch(), partition, change);
+        if (cause == Cause.HIDDEN_KEYS) {
+            entries.countGrowth(table, change.after(), bytes(change));
+        } else {
+            if (!table.globalIndexes().isEmpty() && !entries.tryStage(table, partition, change)) {
+                changes.append(writes.batch(), partition, change);
+            }
+            shards.append(place, change, cause == Cause.EXPIRY);
         }
-        shards.append(place, change, cause == Cause.EXPIRY);
         if (place.partition().relocation() != null) {
             DirtyKeys.stage(writes.batch(), partition, storageKey, change.sequence());
         }

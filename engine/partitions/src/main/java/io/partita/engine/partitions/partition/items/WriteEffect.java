@@ -9,6 +9,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.validation.ItemValidation;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.ItemCommand;
+import io.partita.engine.partitions.index.HiddenKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,10 @@ public final class WriteEffect {
             ItemCommand.UpdateItem update, Table table, @Nullable Item before, boolean isPart) {
         if (before == null && !update.update().creates()) {
             return null;
+        }
+        Item filled = update.fillsHiddenKeys() && before != null ? HiddenKeys.added(update.update(), before) : null;
+        if (filled != null) {
+            return filled;
         }
         Item after = update.update().applyTo(before == null ? table.key().itemOf(update.key()) : before);
         if (isPart) {

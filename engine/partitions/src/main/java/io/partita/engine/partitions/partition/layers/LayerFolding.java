@@ -10,6 +10,7 @@ import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.index.HiddenKeys;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -154,7 +155,10 @@ public record LayerFolding(
             if (journal != null) {
                 writes.batch().put(journal.key(commitTime, key), value);
             }
-            shards.append(place, new ChangeRecord(sequence, item(former), item(value), null, commitTime), false);
+            ChangeRecord change = new ChangeRecord(sequence, item(former), item(value), null, commitTime);
+            if (!HiddenKeys.areAllThatIsNew(change.before(), change.after())) {
+                shards.append(place, change, false);
+            }
         }
         return former.length + value.length;
     }

@@ -105,7 +105,14 @@ public final class PartitionReader {
     private OrderedStore.Entries entries(KeyRange range, boolean descending) {
         IndexedValue value = guards.get().valueOf(range);
         if (value != null) {
-            return value.range(range, descending, store);
+            OrderedStore.Entries indexed = value.range(range, descending, store);
+            IndexedValue now = guards.get().valueOf(range);
+            if (now != null && now.index().id() == value.index().id()) {
+                return indexed;
+            }
+            // The index may have been dropped before the walk began.
+            indexed.close();
+            return entries(range, descending);
         }
         return descending ? store.range(range.from(), range.to(), true) : store.cachedRange(range.from(), range.to());
     }
