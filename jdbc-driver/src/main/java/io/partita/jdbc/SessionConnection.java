@@ -135,7 +135,7 @@ final class SessionConnection extends TransactedConnection {
     PreparedQuery prepareUnder(Supplier<SessionOptions> current, String text) {
         TemporaryTables temporary = transactions().temporaryTables();
         temporary.catchUp();
-        PreparedQuery query = new PreparedQuery(this::engine, text, current.get());
+        PreparedQuery query = new PreparedQuery(this::engine, transactions()::queueFor, text, current.get());
         if (!query.lastPlan().defines()
                 || !temporary.prefix().isEmpty()
                 || TemporaryTables.createdBy(query.lastPlan()).isEmpty()
@@ -144,7 +144,7 @@ final class SessionConnection extends TransactedConnection {
         }
         temporary.open(options);
         apply(transactions().settings().state().current());
-        return new PreparedQuery(this::engine, text, current.get());
+        return new PreparedQuery(this::engine, transactions()::queueFor, text, current.get());
     }
 
     @Override

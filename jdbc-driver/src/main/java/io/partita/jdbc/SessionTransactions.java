@@ -284,6 +284,14 @@ final class SessionTransactions {
         return options.draftsDefinitions(engine.catalog().capabilities());
     }
 
+    /** Lets the transaction in progress wait for a table that a statement needs in order to be bound. */
+    void queueFor(String table, Execution execution) {
+        Current known = current;
+        if (known != null) {
+            known.transaction().queueFor(table, execution);
+        }
+    }
+
     /** The query layer that binds the next statement. */
     QueryEngine engine() {
         Current known = current;

@@ -32,6 +32,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
 import io.partita.planner.model.session.StatementClock;
+import io.partita.planner.model.session.TableQueue;
 import io.partita.planner.model.type.ParameterDescription;
 import io.partita.planner.model.type.SqlType;
 import java.time.Instant;
@@ -51,6 +52,10 @@ public final class PreparedQuery {
     private static final long OUTDATED = -1;
 
     private final Supplier<QueryEngine> engines;
+
+    /** Null leaves the waiter of the calling thread in place. */
+    private final TableQueue.@Nullable Waiter waiter;
+
     private QueryEngine engine;
     private final String text;
     private final SessionOptions options;
@@ -61,13 +66,25 @@ public final class PreparedQuery {
     private long catalogVersion;
 
     /** Prepares a statement that follows its connection into a draft and back. */
-    public PreparedQuery(Supplier<QueryEngine> engines, String text, SessionOptions options) {
-        this(engines, options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text, options, List.of());
+    public PreparedQuery(
+            Supplier<QueryEngine> engines, TableQueue.@Nullable Waiter waiter, String text, SessionOptions options) {
+        this(
+                engines,
+                waiter,
+                options.has(Meaning.NESTED_COMMENTS) ? NestedComments.flatten(text) : text,
+                options,
+                List.of());
     }
 
-    private PreparedQuery(Supplier<QueryEngine> engines, String text, SessionOptions options, List<String> returned) {
+    private PreparedQuery(
+            Supplier<QueryEngine> engines,
+            TableQueue.@Nullable Waiter waiter,
+            String text,
+            SessionOptions options,
+            List<String> returned) {
         this.returned = returned;
         this.engines = engines;
+        this.waiter = waiter;
         this.engine = engines.get();
         this.text = text;
         this.options = options;
@@ -77,7 +94,7 @@ public final class PreparedQuery {
 
     /** The same write as if it ended with RETURNING of these attributes, in either dialect. */
     public PreparedQuery returning(List<String> attributes) {
-        return new PreparedQuery(engines, text, options, List.copyOf(attributes));
+        return new PreparedQuery(engines, waiter, text, options, List.copyOf(attributes));
     }
 
     private CompiledStatement compile() {
@@ -99,7 +116,8 @@ public final class PreparedQuery {
     }
 
     private CompiledStatement compileOnce() {
-        CompiledStatement statement = engine.compiler().compile(text, times, maxRows, options);
+        Supplier<CompiledStatement> compiling = () -> engine.compiler().compile(text, times, maxRows, options);
+        CompiledStatement statement = waiter == null ? compiling.get() : TableQueue.as(waiter, compiling);
         return returned.isEmpty() ? statement : statement.withPlan(withReturned(statement.plan()));
     }
 
@@ -123,7 +141,7 @@ public final class PreparedQuery {
     /** What another query layer needs to prepare the same statement. */
     public record Source(String text, SessionOptions options, List<String> returned, Map<Integer, SqlType> times) {
         public PreparedQuery prepareIn(QueryEngine other) {
-            PreparedQuery query = new PreparedQuery(() -> other, text, options, returned);
+            PreparedQuery query = new PreparedQuery(() -> other, null, text, options, returned);
             query.setTimeParameters(times);
             return query;
         }

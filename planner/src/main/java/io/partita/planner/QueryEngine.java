@@ -164,7 +164,7 @@ public final class QueryEngine implements AutoCloseable {
 
     /** Prepares a statement as {@link PreparedQuery#prepare} says. */
     public PreparedQuery prepare(String text, SessionOptions options) {
-        return new PreparedQuery(() -> this, text, options);
+        return new PreparedQuery(() -> this, null, text, options);
     }
 
     /** Begins a transaction; {@link PreparedQuery#execute(List, Execution, Transaction)} executes its statements. */

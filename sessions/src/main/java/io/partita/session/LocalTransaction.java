@@ -19,6 +19,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TableQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +49,16 @@ public final class LocalTransaction implements SessionTransaction {
     }
 
     @Override
+    public void queueFor(String table, Execution execution) {
+        transaction.queueFor(table, execution);
+    }
+
+    @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
+        return TableQueue.as(this, () -> run(query, parameters, execution));
+    }
+
+    private Outcome run(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
         if (StatementEffect.of(query.lastPlan()) == StatementEffect.DEFINES) {
             return execution.options().draftsDefinitions(engine.catalog().capabilities())
                     ? draft().execute(query, parameters, execution)
@@ -121,7 +131,7 @@ public final class LocalTransaction implements SessionTransaction {
         Draft known = draft;
         if (known != null
                 || execution.options().draftsDefinitions(engine.catalog().capabilities())) {
-            transaction.limitHeap(execution.options().maxIntermediateBytes());
+            transaction.limitHeap(execution.options());
         }
         if (known == null) {
             return query.in(engine);
@@ -146,6 +156,11 @@ public final class LocalTransaction implements SessionTransaction {
 
     @Override
     public List<BatchResult> executeEach(
+            PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
+        return TableQueue.as(this, () -> runEach(query, parameters, execution));
+    }
+
+    private List<BatchResult> runEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
         if (!(query.lastPlan() instanceof Plan.Writing writing && PlanExecutor.isSentTogether(writing.write()))) {
             return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
@@ -282,6 +297,11 @@ public final class LocalTransaction implements SessionTransaction {
     /** Whether its statements share one state of the store. */
     public boolean readsEarlierState() {
         return transaction.readsEarlierState(true);
+    }
+
+    /** The size of its temporary file. Any thread may ask. */
+    public long spilledBytes() {
+        return transaction.spilledBytes();
     }
 
     /** An estimate of the heap that it takes. Any thread may ask. */

@@ -3,11 +3,12 @@ package io.partita.session;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.TableQueue;
 import org.jspecify.annotations.Nullable;
 
 /** A transaction of a session. Its methods have the meaning of those of the planner's transaction. Where definitions do not belong to
  * their transactions, it only rehearses one. */
-public interface SessionTransaction extends ExecutionScope {
+public interface SessionTransaction extends ExecutionScope, TableQueue.Waiter {
     /** The query layer that binds its statements, which knows its own definitions. */
     QueryEngine engine();
 

@@ -72,6 +72,7 @@ import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.Meaning;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TableQueue;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.Instant;
@@ -166,7 +167,10 @@ public final class PlanExecutor {
         if (plan instanceof Plan.Reading reading) {
             return new Outcome.Rows(query(reading, arguments, execution, in -> QueryOpener.open(reading, catalog, in)));
         } else if (plan instanceof Plan.Writing writing) {
-            return write(writing, arguments, execution, StatementRules.Step::finish);
+            return announced(
+                    writing.write(),
+                    execution,
+                    () -> write(writing, arguments, execution, StatementRules.Step::finish));
         } else if (plan instanceof Plan.Bulk bulk) {
             return translating(() -> bulk(bulk, arguments, execution));
         } else if (plan instanceof Plan.Staged staged) {
@@ -259,11 +263,14 @@ public final class PlanExecutor {
     public List<BatchResult> executeEach(Plan plan, List<Arguments> arguments, Execution execution) {
         if (plan instanceof Plan.Writing writing && isSentTogether(writing.write())) {
             beginWrite(writing.write(), execution);
-            List<BatchResult> results = WriteExecutor.executeEach(
+            List<BatchResult> results = announced(
                             writing.write(),
-                            forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
-                            arguments,
-                            catalog.sequences())
+                            execution,
+                            () -> WriteExecutor.executeEach(
+                                    writing.write(),
+                                    forEachRow(writing.write(), execution).context(Arguments.NONE, execution),
+                                    arguments,
+                                    catalog.sequences()))
                     .stream()
                     .map(result -> batchResult(writing.write(), result, execution))
                     .toList();
@@ -445,7 +452,8 @@ public final class PlanExecutor {
 
     /** Opens the rows of a query in the state that it has to see. */
     private RowCursor rows(Plan.Reading query, ReadContext context, Function<ReadContext, RowCursor> opening) {
-        ReadState state = state(query.accesses(), context);
+        ReadState ofRows = state(query.accesses(), context);
+        ReadState state = transaction == null ? ofRows : transaction.keepingItems(ofRows);
         return RowsInState.open(state, () -> ConfirmedRows.open(context.in(state), opening));
     }
 
@@ -475,7 +483,7 @@ public final class PlanExecutor {
             return transactions.outer() != null
                             && accesses.indexes().keySet().stream().anyMatch(reader::owns)
                     ? ReadState.ofStatement(transactions.store(), accesses, options.transactions())
-                            .keeping(shared)
+                            .closing(shared::close)
                     : shared;
         }
         return isNeeded
@@ -520,12 +528,31 @@ public final class PlanExecutor {
         return new Outcome.Rows(ListedRows.of(allRows(plan.query(), context(arguments, execution)), execution));
     }
 
+    /** Whether writes wait for the locks of tables although they lock no rows. */
+    private boolean locksOnlyTables(Execution execution) {
+        return execution.options().has(Meaning.PATIENT_DEFINITIONS)
+                && !execution.options().transactions().locksWrites()
+                && catalog.isOnCurrentEngine();
+    }
+
+    /** Such a write with auto-commit has the lock of its table while it runs. */
+    private <T> T announced(WritePlan write, Execution execution, Supplier<T> statement) {
+        if (transaction != null || execution.isInDraft() || !locksOnlyTables(execution)) {
+            return statement.get();
+        }
+        Transaction own = transactions.begin(Isolation.READ_COMMITTED);
+        try {
+            own.announce(write.table().name(), execution);
+            return TableQueue.as(own, statement);
+        } finally {
+            own.discard();
+        }
+    }
+
     private void beginWrite(WritePlan write, Execution execution) {
         if (transaction != null) {
             transaction.beginWrite(execution);
-            if (execution.options().has(Meaning.PATIENT_DEFINITIONS)
-                    && !execution.options().transactions().locksWrites()
-                    && catalog.isOnCurrentEngine()) {
+            if (locksOnlyTables(execution)) {
                 transaction.announce(write.table().name(), execution);
             }
             if (transaction.readsEarlierState(true)) {

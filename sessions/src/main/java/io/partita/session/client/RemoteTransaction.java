@@ -12,6 +12,7 @@ import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import io.partita.session.LocalTransaction;
 import io.partita.session.SessionCommit;
 import io.partita.session.SessionTransaction;
@@ -43,6 +44,7 @@ final class RemoteTransaction implements SessionTransaction {
     /** Null until the transaction has become a draft in a session. */
     private volatile @Nullable QueryEngine imitation;
 
+    private volatile int savepoints;
     private volatile boolean hasBegun;
     private volatile boolean sparesLocks;
     private volatile @Nullable Execution running;
@@ -76,6 +78,31 @@ final class RemoteTransaction implements SessionTransaction {
                 && answered.reply().orThrow() instanceof Payload.Outline outline
                 && outline.catalog() != null) {
             imitation = Draft.imitation(session.engine(), outline.catalog());
+        }
+    }
+
+    /** The session has the locks, so it waits in the place of this process. */
+    @Override
+    public void queueFor(String table, Execution execution) {
+        if (channel == null) {
+            local.queueFor(table, execution);
+        } else if (hasWork() && session.engine().catalog().isOnCurrentEngine()) {
+            SessionOptions options =
+                    SessionOptions.DEFAULT.withTransactions(execution.options().transactions());
+            int position = savepoints;
+            save(position);
+            savepoints = position;
+            try {
+                execute(
+                        session.engine().prepare("LOCK TABLE \"" + table + "\" IN ROW SHARE MODE", options),
+                        List.of(),
+                        Execution.of(options));
+                restore(position);
+            } catch (QueryException failure) {
+                if (!failure.isDenial() && failure.code() != QueryErrorCode.UNKNOWN_TABLE) {
+                    throw failure;
+                }
+            }
         }
     }
 
@@ -172,6 +199,7 @@ final class RemoteTransaction implements SessionTransaction {
     @Override
     public void save(int position) {
         perform(new SessionRequest.Save(mode, position), () -> local.save(position));
+        savepoints = position + 1;
     }
 
     @Override

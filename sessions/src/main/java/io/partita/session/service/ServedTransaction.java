@@ -1,6 +1,7 @@
 package io.partita.session.service;
 
 import io.partita.engine.api.request.RequestToken;
+import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.write.transaction.Resolution;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -8,6 +9,7 @@ import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TableQueue;
 import io.partita.session.LocalCommit;
 import io.partita.session.LocalSession;
 import io.partita.session.LocalTransaction;
@@ -122,6 +124,11 @@ final class ServedTransaction {
         return transaction == null ? workspace.engine() : transaction.engine();
     }
 
+    /** Prepares a statement of the transaction. */
+    PreparedQuery prepare(PreparedQuery.Source source) {
+        return TableQueue.as(current, () -> source.prepareIn(engine()));
+    }
+
     Payload outline() {
         LocalTransaction transaction = current;
         return new Payload.Outline(transaction == null ? null : transaction.outline());
@@ -143,6 +150,11 @@ final class ServedTransaction {
             return transaction.isDraft() ? Reply.Held.DRAFT : Reply.Held.WORK;
         }
         return transaction.savepoints() > 0 || transaction.readsEarlierState() ? Reply.Held.STATE : Reply.Held.NOTHING;
+    }
+
+    long spilledBytes() {
+        LocalTransaction transaction = current;
+        return transaction == null ? 0 : transaction.spilledBytes();
     }
 
     long heldBytes() {

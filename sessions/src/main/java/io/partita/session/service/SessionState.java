@@ -171,7 +171,7 @@ final class SessionState {
     }
 
     private Payload explain(SessionRequest.Explain request) {
-        PreparedQuery query = granted(request.source()).prepareIn(transaction.engine());
+        PreparedQuery query = transaction.prepare(granted(request.source()));
         if (query.parameters().size() != request.parameters().size()) {
             throw new QueryException(QueryErrorCode.PARAMETER_MISMATCH, "a plan needs a value for each parameter");
         }
@@ -190,7 +190,9 @@ final class SessionState {
         return statement
                 .execution()
                 .apply(() -> run(
-                        source.prepareIn(request.mode().inTransaction() ? transaction.engine() : workspace.engine()),
+                        request.mode().inTransaction()
+                                ? transaction.prepare(source)
+                                : source.prepareIn(workspace.engine()),
                         request,
                         statement));
     }
@@ -310,7 +312,8 @@ final class SessionState {
     }
 
     long spilledBytes() {
-        return sum(statement -> statement.execution().spill(0));
+        return transaction.spilledBytes()
+                + sum(statement -> statement.execution().spill(0));
     }
 
     private long sum(ToLongFunction<ServedStatement> measure) {

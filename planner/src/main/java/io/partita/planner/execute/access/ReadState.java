@@ -42,8 +42,7 @@ public final class ReadState implements AutoCloseable {
     /** Whether a request with a state of its own would only repeat the attempts of the run. */
     private volatile boolean hasTriedIndexes;
 
-    /** The state of the transaction, which stays open as long as this one. */
-    private volatile @Nullable ReadState companion;
+    private volatile @Nullable Runnable afterClose;
 
     private record Trial(ItemStore store, PlanAccesses accesses) {}
 
@@ -97,13 +96,17 @@ public final class ReadState implements AutoCloseable {
                 isOptimistic ? new Trial(store, accesses) : null);
     }
 
-    /** Returns this state, which then also ends the use of the snapshot of a transaction. */
-    public ReadState keeping(ReadState other) {
-        if (snapshot == null) {
-            return new ReadState(other.snapshot, Use.NEVER);
-        }
-        companion = other;
-        return this;
+    /** Returns this state, whose end then also ends the use of something of its transaction. */
+    public ReadState closing(Runnable release) {
+        ReadState own = equals(CURRENT) ? new ReadState(null, Use.NEVER) : this;
+        Runnable earlier = own.afterClose;
+        own.afterClose = earlier == null
+                ? release
+                : () -> {
+                    earlier.run();
+                    release.run();
+                };
+        return own;
     }
 
     /** Returns a state of the same tables that includes the commits so far. The caller closes it. */
@@ -163,11 +166,13 @@ public final class ReadState implements AutoCloseable {
 
     @Override
     public void close() {
-        if (snapshot != null && isClosed.compareAndSet(false, true)) {
-            snapshot.release();
-            ReadState other = companion;
-            if (other != null) {
-                other.close();
+        Runnable release = afterClose;
+        if ((snapshot != null || release != null) && isClosed.compareAndSet(false, true)) {
+            if (snapshot != null) {
+                snapshot.release();
+            }
+            if (release != null) {
+                release.run();
             }
         }
     }

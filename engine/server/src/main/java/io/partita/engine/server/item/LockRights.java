@@ -49,7 +49,9 @@ public record LockRights(ItemStore store, Resources resources, Permission permis
                 return true;
             }
         }
-        return lock.mode() == LockMode.FOR_KEY_SHARE && allows(use(Action.CONDITION_CHECK_ITEM, lock), lock);
+        boolean isOfParent =
+                lock.mode() == LockMode.FOR_KEY_SHARE || (lock.key() == null && lock.mode() == LockMode.ROW_SHARE);
+        return isOfParent && allows(use(Action.CONDITION_CHECK_ITEM, lock), lock);
     }
 
     /** Throws ACCESS_DENIED, in the words of the policies if they refuse the write outright. */

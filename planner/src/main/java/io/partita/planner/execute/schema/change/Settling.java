@@ -15,6 +15,7 @@ import io.partita.planner.model.constraint.PendingChange;
 import io.partita.planner.model.constraint.TableIntent;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
+import io.partita.planner.model.session.TableQueue;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -99,6 +100,9 @@ record Settling(ChangeContext context) {
                 continue;
             }
             CallLimit.current().check();
+            if (intent != TableIntent.READ && contention.hasTime()) {
+                TableQueue.await(name, context.execution());
+            }
             // A transaction that holds the table also has its lock against writers.
             Lock ofWriter = new Lock(name, null, LockMode.ROW_EXCLUSIVE);
             contention.session().beginWait(ofWriter, lock -> "the table \"" + name + '"');

@@ -152,15 +152,15 @@ public final class ConstrainedWrites implements StatementRules {
         return new Step() {
             @Override
             public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
-                return guarded(() -> enforcement.writeEach(requests));
+                return transaction.waiting(() -> guarded(() -> enforcement.writeEach(requests)));
             }
 
             @Override
             public void finish() {
-                guarded(() -> {
+                transaction.waiting(() -> guarded(() -> {
                     enforcement.finish();
                     return enforcement;
-                });
+                }));
             }
         };
     }

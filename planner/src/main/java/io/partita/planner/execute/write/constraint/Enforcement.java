@@ -114,6 +114,9 @@ final class Enforcement {
             UniqueKey primary = UniqueKey.primary(table);
             newRows.forEach(row -> primary.otherPlaces(row, arguments).forEach(place -> keys.add(place.key())));
         }
+        if (items.locksWrites() && requests.stream().anyMatch(WriteRequest.Delete.class::isInstance)) {
+            foreignKeys.awaitChildren(table);
+        }
         items.lock(requests.stream()
                 .filter(request -> request instanceof WriteRequest.Delete && ReferenceChecks.hasChildren(table))
                 .map(request -> ItemId.of(table.definition().key(), request).lock(LockMode.FOR_UPDATE)));

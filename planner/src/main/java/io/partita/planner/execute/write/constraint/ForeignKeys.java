@@ -69,6 +69,11 @@ final class ForeignKeys {
         this.checks = new ReferenceChecks(items, arguments, write);
     }
 
+    /** Waits for the changes of a table's children. A delete does so before it locks a row, which a load of children may still need. */
+    void awaitChildren(SqlTable parent) {
+        relatives.to(parent);
+    }
+
     /** Follows changes. The actions among this change further rows, which the caller passes in next. */
     void follow(List<RowChange> changes) {
         List<Runnable> links = new ArrayList<>();

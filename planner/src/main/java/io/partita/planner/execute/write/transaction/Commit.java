@@ -38,20 +38,20 @@ public final class Commit {
     private final @Nullable ReadValidation validation;
 
     private final @Nullable TransactionLocks locks;
-    private final @Nullable TransactionSnapshot snapshot;
+    private final @Nullable Runnable release;
     private final boolean hasRequirements;
     private @Nullable Supplier<Commit> lesser;
     private final Set<String> tables = new LinkedHashSet<>();
 
     /**
      * @param locks their owner, or null if no statement has asked for one
-     * @param snapshot which the commit releases, or null
+     * @param release frees the snapshot and the file of the transaction, or null
      */
     Commit(
             List<TrackedItem> items,
             UsedTables used,
             @Nullable TransactionLocks locks,
-            @Nullable TransactionSnapshot snapshot,
+            @Nullable Runnable release,
             @Nullable RangeReads reads,
             @Nullable String token,
             Capabilities capabilities) {
@@ -76,7 +76,7 @@ public final class Commit {
         }
 
         this.request = new TransactWriteRequest(writes, token == null ? null : new RequestToken(token), reads);
-        this.snapshot = snapshot;
+        this.release = release;
         this.failures = new CommitFailures(items, schemas);
         this.isRepeatable = capabilities.transactions();
         this.locks = locks;
@@ -168,8 +168,8 @@ public final class Commit {
             if (locks != null) {
                 locks.close();
             }
-            if (snapshot != null) {
-                snapshot.release();
+            if (release != null) {
+                release.run();
             }
         }
     }

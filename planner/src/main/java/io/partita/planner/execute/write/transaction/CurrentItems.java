@@ -48,6 +48,10 @@ public final class CurrentItems {
         this.stored = transaction.stored();
     }
 
+    public boolean locksWrites() {
+        return transaction.locksWrites();
+    }
+
     /** Takes locks if the session says so, and returns whether one is new. Its item is then read again. */
     public boolean lock(Stream<Lock> locks) {
         if (!transaction.locksWrites()) {

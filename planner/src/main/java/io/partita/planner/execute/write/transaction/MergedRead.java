@@ -11,6 +11,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
+import io.partita.planner.execute.query.spill.ItemFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -40,6 +41,9 @@ record MergedRead(
         List<Item> own,
         @Nullable Comparator<Item> order) {
     private static final Page NOTHING = new Page(List.of(), 0, 0, null, Consumed.NOTHING);
+
+    /** A page ends when it has read so much of the transaction's file. */
+    private static final long MOST_LOADED_BYTES = 1 << 20;
 
     Page page(ReadOptions options, Function<ReadOptions, Page> store) {
         PagePosition start = PagePosition.of(options.startKey());
@@ -81,6 +85,7 @@ record MergedRead(
         private final List<Item> merged = new ArrayList<>();
         private int nextOther;
         private int nextOwn;
+        private long loadedBytes;
 
         Merge(ReadOptions options, PagePosition start, Page stored) {
             this.options = options;
@@ -106,10 +111,12 @@ record MergedRead(
         private @Nullable PagePosition merge() {
             Condition filter = options.filter();
             while (nextOther < others.size() || hasOwn()) {
-                if (options.limit() > 0 && merged.size() == options.limit()) {
+                if ((options.limit() > 0 && merged.size() == options.limit()) || loadedBytes > MOST_LOADED_BYTES) {
                     return cut();
                 } else if (isOwnNext()) {
-                    Item item = own.get(nextOwn++);
+                    loadedBytes +=
+                            ItemFile.holds(own.get(nextOwn)) ? own.get(nextOwn).sizeBytes() : 0;
+                    Item item = ItemFile.loaded(own.get(nextOwn++));
                     if (filter == null || filter.test(item)) {
                         add(item);
                     }

@@ -31,7 +31,7 @@ public final class MergedWrite {
     private MergedWrite(TableDefinition table, TrackedItem tracked) {
         this.schema = table.key();
         this.columns = table.columns();
-        this.tracked = tracked;
+        this.tracked = tracked.loaded();
     }
 
     static WriteRequest of(TableDefinition table, TrackedItem tracked) {

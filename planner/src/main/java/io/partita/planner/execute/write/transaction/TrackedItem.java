@@ -2,7 +2,9 @@ package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.planner.execute.query.spill.ItemFile;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +96,22 @@ record TrackedItem(
         }
         return new TrackedItem(
                 id, true, before, after, null, seen.plus(attributes), isReplaced, writer, schemaVersion, required);
+    }
+
+    /** The same with other objects for its images, which are equal to them. */
+    @SuppressWarnings("ReferenceEquality") // one object for both stays one
+    TrackedItem withImages(UnaryOperator<Item> replacement) {
+        Item first = before == null ? null : replacement.apply(before);
+        Item last = after == before ? first : after == null ? null : replacement.apply(after);
+        WriteRequest write = onlyWrite instanceof WriteRequest.Put put && last != null
+                ? new WriteRequest.Put(put.table(), last, put.options())
+                : onlyWrite;
+        return new TrackedItem(id, isRead, first, last, write, seen, isReplaced, writer, schemaVersion, required);
+    }
+
+    /** The same with its images in memory. */
+    TrackedItem loaded() {
+        return ItemFile.holds(before) || ItemFile.holds(after) ? withImages(ItemFile::loaded) : this;
     }
 
     /** What is left of it when all its writes are taken back. */

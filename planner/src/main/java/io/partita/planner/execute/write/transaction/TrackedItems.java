@@ -6,6 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.query.spill.ItemFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ record TrackedItems(
     /** The attribute of the places in the table itself. No attribute has an empty name. */
     private static final String TABLE = "";
 
+    /** The heap of an image that is in a file. */
+    private static final long FILED_HEAP = 64;
+
     record Share(int size, long bytes) {
         static final Share NONE = new Share(0, 0);
     }
@@ -71,17 +75,24 @@ record TrackedItems(
         static Entry of(TrackedItem item, int number, @Nullable Entry old) {
             Item before = item.before();
             Item after = item.after();
-            long heapOfBefore = before == null
-                    ? 0
-                    : old != null && old.item.before() == before ? old.heapOfBefore : HeapSize.of(before);
+            long heapOfBefore =
+                    before == null ? 0 : old != null && old.item.before() == before ? old.heapOfBefore : heapOf(before);
             if (after == null || after == before) {
-                return new Entry(item, number, heapOfBefore, after == null ? item.sizeBytes() : heapOfBefore);
+                return new Entry(
+                        item,
+                        number,
+                        heapOfBefore,
+                        after == null && !ItemFile.holds(before) ? item.sizeBytes() : heapOfBefore);
             }
             return new Entry(
                     item,
                     number,
                     heapOfBefore,
-                    old != null && old.item.after() == after ? old.heapOfAfter : HeapSize.of(after));
+                    old != null && old.item.after() == after ? old.heapOfAfter : heapOf(after));
+        }
+
+        private static long heapOf(Item image) {
+            return ItemFile.holds(image) ? FILED_HEAP : HeapSize.of(image);
         }
 
         long heapBytes() {

@@ -10,6 +10,7 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.RangeReads;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.request.Snapshot;
+import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.system.TemporarySchema;
@@ -25,6 +26,7 @@ import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
 import io.partita.planner.model.session.SessionOptions;
+import io.partita.planner.model.session.TableQueue;
 import io.partita.planner.model.session.TransactionOptions;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +54,7 @@ import org.pcollections.PStack;
  *
  * <p>Safe to share between threads; one statement at a time is executed.
  */
-public final class Transaction {
+public final class Transaction implements TableQueue.Waiter {
     /** Beside a draft, a transaction locks no further parents once it has so many locks, and its reads leave room for so many writes. */
     private static final int MANY = 10_000;
 
@@ -109,6 +111,7 @@ public final class Transaction {
     private final Set<String> readWhileOwned = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable Parts parts;
+    private volatile @Nullable ImageSpill spill;
 
     /** The last write that makes drafts wait for the tables on which its foreign keys depend. */
     private volatile @Nullable SessionOptions announcingOptions;
@@ -356,7 +359,7 @@ public final class Transaction {
                 isChecked ? all.all() : all.of(Transaction::isTemporary),
                 tables,
                 locks,
-                own,
+                this::release,
                 reads,
                 token,
                 store.capabilities());
@@ -368,9 +371,23 @@ public final class Transaction {
         return TemporarySchema.in(table) != null;
     }
 
-    /** Makes a statement fail as too large if the items would take more heap than this. */
-    public void limitHeap(long bytes) {
-        maxHeapBytes = bytes;
+    /** Keeps its items within the memory of a statement. Further ones go into a file; a write of very many rows fails as too large instead. */
+    public void limitHeap(SessionOptions options) {
+        maxHeapBytes = options.maxIntermediateBytes();
+        if (spill == null) {
+            spill = new ImageSpill(options);
+        }
+    }
+
+    public long spilledBytes() {
+        ImageSpill images = spill;
+        return images == null ? 0 : images.bytes();
+    }
+
+    /** Returns the state of a cursor, which then keeps the items readable after the end of the transaction. */
+    public ReadState keepingItems(ReadState state) {
+        ImageSpill images = spill;
+        return images == null ? state : images.keptBy(state);
     }
 
     public int size() {
@@ -556,7 +573,7 @@ public final class Transaction {
     public void beginParts(String text, Execution execution) {
         TransactionOptions options = execution.options().transactions();
         takesStatements = true;
-        maxHeapBytes = execution.options().maxIntermediateBytes();
+        limitHeap(execution.options());
         beginWrite(execution);
         StatementStore forQueries = begin(new StatementOrigin(statements + 1, text, false), false, options);
         Transaction onlooker = new Transaction(store, store::describeTable, owners, Isolation.READ_COMMITTED);
@@ -645,7 +662,7 @@ public final class Transaction {
         for (TrackedItem check : spareChecks) {
             if (all.get(check.id()) == null) {
                 TrackedItems next = all.with(check, tables.indexed(check.id().table()));
-                if (limits().excess(next, lockCount()) != null) {
+                if ((spill == null ? limits() : limits().withAnyHeap()).excess(next, lockCount()) != null) {
                     break;
                 }
                 all = next;
@@ -667,17 +684,21 @@ public final class Transaction {
         return lockCount() == 0 && !writes(table -> !isTemporary(table));
     }
 
-    private void releaseSnapshot() {
+    private void release() {
         TransactionSnapshot own = snapshot;
         if (own != null) {
             own.release();
+        }
+        ImageSpill images = spill;
+        if (images != null) {
+            images.release();
         }
     }
 
     /** Ends the transaction without writing anything; may be called while a statement is executed. */
     public void discard() {
         ended = true;
-        releaseSnapshot();
+        release();
         TransactionLocks owner = locks;
         if (owner != null) {
             owner.close();
@@ -754,6 +775,21 @@ public final class Transaction {
             locks().lockIfAllowed(
                             new Lock(table, null, LockMode.ROW_SHARE),
                             Objects.requireNonNullElseGet(writer, () -> Execution.of(options)));
+        }
+    }
+
+    /** Does work that may have to wait for a held table. Without locks of rows, the statement around it has all the locks. */
+    public <T> T waiting(Supplier<T> work) {
+        return locksWrites() ? TableQueue.as(this, work) : work.get();
+    }
+
+    @Override
+    public void queueFor(String table, Execution execution) {
+        TransactionLocks owner = locks;
+        if (owner != null && owner.areInUse()) {
+            int before = owner.mark();
+            owner.lockIfAllowed(new Lock(table, null, LockMode.ROW_SHARE), execution);
+            owner.releaseSince(before, lock -> true);
         }
     }
 
@@ -931,7 +967,7 @@ public final class Transaction {
     @Nullable
     TrackedItem tracked(ItemId id) {
         TrackedItem item = items.get(id);
-        return item == null || item.isOnlyRequired() ? null : item;
+        return item == null || item.isOnlyRequired() ? null : item.loaded();
     }
 
     synchronized void require(ItemId id, Requirement requirement, long schemaVersion) {
@@ -969,15 +1005,38 @@ public final class Transaction {
         ItemId id = item.id();
         boolean isKept = (checksReads() || lockedItems.contains(id)) && !owns(id.table());
         TrackedItem old = isKept ? items.get(id) : null;
-        TrackedItems next = items.with(item, tables.indexed(id.table()));
-        limits().check(next, lockCount(), item);
-        items = next;
+        items = with(item);
         if (isKept && (old == null || !old.seen().equals(item.seen()))) {
             keptReads.add(id);
         }
         if (item.onlyWrite() != null && item.isRead()) {
             blindWrites = blindWrites.plus(id);
         }
+    }
+
+    private TrackedItems with(TrackedItem item) {
+        String table = item.id().table();
+        TransactionLimits limits = limits();
+        TrackedItems next = items.with(item, tables.indexed(table));
+        ImageSpill images = spill;
+        if (images != null && (images.hasBegun() || limits.isHeapFull(next))) {
+            TrackedItem old = items.get(item.id());
+            // Only a write can make the draft take its table or its buffer.
+            boolean isWrite = item.isWritten() && (old == null || !Objects.equals(old.writer(), item.writer()));
+            if (owns(table)) {
+                limits = isWrite && next.share(table).size() > TransactWriteRequest.MAX_WRITES
+                        ? limits
+                        : limits.withAnyHeap();
+            } else if (!isWrite || !limits.isOneOfMany(next, item)) {
+                TrackedItem filed = images.add(item, old, tables.keyNames(table));
+                if (filed != null) {
+                    next = items.with(filed, tables.indexed(table));
+                    limits = limits.withAnyHeap();
+                }
+            }
+        }
+        limits.check(next, lockCount(), item);
+        return next;
     }
 
     /** Notes that the program was shown attributes of an item; a cursor may do so when the transaction is over. */

@@ -8,6 +8,7 @@ import io.partita.engine.api.expression.NamedAttributes;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.system.SystemTable;
 import org.jspecify.annotations.Nullable;
 
 /** What one request can commit. A statement that would pass it is refused, so that no commit is. */
@@ -19,6 +20,28 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
 
     /** A comparison for each of so many attributes is well within the limits of a condition. */
     private static final int FEW_ATTRIBUTES = 100;
+
+    /** A transaction whose memory is full takes a table of which it has written more rows than these. */
+    private static final int MANY_ROWS = 10_000;
+
+    /** That number falls with the memory, but not below this one. */
+    private static final int FEW_ROWS = 1_000;
+
+    boolean isHeapFull(TrackedItems items) {
+        return items.heapBytes() + WRITE_HEAP * items.size() > maxHeapBytes;
+    }
+
+    /** Whether a written item is one of so many rows of its table that a draft serves them better than a file. */
+    boolean isOneOfMany(TrackedItems items, TrackedItem item) {
+        String table = item.id().table();
+        return !SystemTable.isCompanion(table)
+                && items.share(table).size() > Math.max(FEW_ROWS, Math.min(MANY_ROWS, maxHeapBytes / WRITE_HEAP / 2));
+    }
+
+    /** The same limits for an item that adds no image to the heap. */
+    TransactionLimits withAnyHeap() {
+        return new TransactionLimits(capabilities, limit, Long.MAX_VALUE, tables);
+    }
 
     /**
      * Checks the items of a transaction.
@@ -49,8 +72,7 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
                     + limit.bytes();
         }
         // A transaction that Amazon would take always has room.
-        return items.size() > TransactWriteRequest.MAX_WRITES
-                        && items.heapBytes() + WRITE_HEAP * items.size() > maxHeapBytes
+        return items.size() > TransactWriteRequest.MAX_WRITES && isHeapFull(items)
                 ? "its rows take more memory than maxIntermediateBytes allows"
                 : null;
     }

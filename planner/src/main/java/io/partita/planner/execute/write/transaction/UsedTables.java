@@ -7,6 +7,7 @@ import io.partita.planner.model.catalog.SchemaKinship;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 final class UsedTables {
     private final Function<String, TableDescription> catalog;
     private final Map<String, Use> uses = new ConcurrentHashMap<>();
+
+    private final Map<String, List<String>> keyNames = new ConcurrentHashMap<>();
 
     /** How often the transaction had been flushed into its draft when these uses began. */
     private final int flushes;
@@ -45,6 +48,18 @@ final class UsedTables {
     /** The partition keys of the global indexes of that definition. */
     Set<String> indexed(String table) {
         return use(table).indexed();
+    }
+
+    /** The attributes of the keys of that definition and of its indexes. */
+    List<String> keyNames(String table) {
+        TableDefinition used = used(table);
+        return keyNames.computeIfAbsent(
+                table,
+                first -> Stream.concat(
+                                Stream.of(used.key()), used.indexes().stream().map(IndexDefinition::key))
+                        .flatMap(key -> OwnEntries.names(key).stream())
+                        .distinct()
+                        .toList());
     }
 
     private Use use(String table) {
