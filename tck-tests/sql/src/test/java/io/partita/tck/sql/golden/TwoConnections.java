@@ -3,7 +3,6 @@ package io.partita.tck.sql.golden;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -32,12 +31,16 @@ abstract class TwoConnections {
         return "";
     }
 
+    Prelude prelude() {
+        return Prelude.NONE;
+    }
+
     @BeforeEach
     void open() throws SQLException {
         home = home();
         url = home.open() + "?consistentReads=true&lockTimeout=300";
-        one = DriverManager.getConnection(url + properties(0));
-        other = DriverManager.getConnection(url + properties(1));
+        one = prelude().connect(url + properties(0));
+        other = prelude().connect(url + properties(1));
         run(
                 one,
                 "CREATE TABLE rooms (id INT PRIMARY KEY, n INT, closed BOOLEAN)",
@@ -57,7 +60,7 @@ abstract class TwoConnections {
         try {
             List<Callable<Void>> tasks = IntStream.range(0, connections)
                     .<Callable<Void>>mapToObj(number -> () -> {
-                        try (Connection connection = DriverManager.getConnection(url + properties(number))) {
+                        try (Connection connection = prelude().connect(url + properties(number))) {
                             work.on(connection, number);
                         }
                         return null;

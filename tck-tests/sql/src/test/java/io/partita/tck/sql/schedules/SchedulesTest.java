@@ -8,6 +8,7 @@ import io.partita.tck.fixtures.PostgreSqlServer;
 import io.partita.tck.fixtures.Seeds;
 import io.partita.tck.sql.golden.ClusterHome;
 import io.partita.tck.sql.golden.Home;
+import io.partita.tck.sql.golden.Prelude;
 import io.partita.tck.sql.golden.ServerHome;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -21,6 +22,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Two and three connections have no outcome that PostgreSQL's isolation level of the same name forbids.
@@ -38,6 +41,13 @@ class SchedulesTest {
     @Test
     void embedded() throws SQLException {
         checkLevels(inMemory(), SCHEDULES);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TEMPORARY_TABLE", "SPILL"})
+    void afterAPrelude(Prelude prelude) throws SQLException {
+        String url = "jdbc:partita:mem:schedules-" + UUID.randomUUID() + "?consistentReads=true";
+        checkLevels(() -> prelude.connect(url), SCHEDULES / Level.pick(8, 1));
     }
 
     @Test
