@@ -21,7 +21,6 @@ import io.partita.planner.execute.schema.change.RowRoom;
 import io.partita.planner.execute.schema.change.TableHolds;
 import io.partita.planner.execute.schema.change.Truncation;
 import io.partita.planner.execute.schema.draft.DraftStore;
-import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.lock.LockOwner;
 import io.partita.planner.execute.write.transaction.Commit;
 import io.partita.planner.execute.write.transaction.CommitFailures;
@@ -331,7 +330,7 @@ public final class Draft implements AutoCloseable {
         try {
             return undoing(inner, () -> {
                 written(query.lastPlan()).forEach(owned::take);
-                transaction.beginParts(query.source().text(), execution);
+                transaction.beginParts(query.source().text(), false, execution);
                 PreparedQuery own = query.in(engine);
                 Outcome outcome = own.execute(parameters, inner);
                 if (own.lastPlan() instanceof Plan.Defining definition) {
@@ -346,32 +345,21 @@ public final class Draft implements AutoCloseable {
         }
     }
 
-    /** Inserts a batch straight into the draft, which spares each row the buffer. Returns null, and has written nothing, if the rows have constraints or one fails. */
-    public @Nullable List<BatchResult> tryInsert(
+    /** Executes a batch straight in the draft, which spares each row the buffer. An entry that fails writes nothing, so the batch needs no mark. */
+    public List<BatchResult> executeEach(
             PreparedQuery query, List<List<@Nullable AttributeValue>> parameters, Execution execution) {
-        PreparedQuery own = query.in(engine);
-        if (!(own.plan() instanceof Plan.Writing writing)
-                || !transaction.owns(writing.write().table().name())
-                || !writing.write().failsOnDuplicates()
-                || ConstrainedWrites.areNeeded(writing.write())) {
-            return null;
-        }
-
+        take(query.lastPlan(), execution);
         flush(execution);
-        own.enter(transaction, execution);
+        query.enter(transaction, execution);
         Execution inner = execution.inDraft();
-        DraftStore.Mark before = mark();
         try {
-            List<BatchResult> results = undoing(inner, () -> own.executeEach(parameters, inner));
-            if (results.stream().anyMatch(BatchResult.Failed.class::isInstance)) {
-                restore(transaction.save(), before);
-                execution.blocks().rewind();
-                return null;
-            }
-            inner.warnings().forEach(execution::warn);
-            return results;
+            transaction.beginParts(query.source().text(), true, execution);
+            return inner.apply(() -> query.in(engine).executeEach(parameters, inner));
+        } catch (StoreException failure) {
+            throw QueryException.of(failure);
         } finally {
-            release(before);
+            transaction.endParts();
+            inner.warnings().forEach(execution::warn);
         }
     }
 

@@ -10,10 +10,12 @@ import io.partita.planner.QueryEngine;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.write.WriteExecutor;
+import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 import io.partita.planner.model.session.Isolation;
+import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,7 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
             }
         }
 
+        execution.setFittingRows(() -> fittingRows(query, execution));
         try {
             return query.execute(parameters, execution);
         } catch (QueryException failure) {
@@ -42,6 +45,14 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
             }
         }
         return inDraft(query, parameters, execution);
+    }
+
+    private int fittingRows(PreparedQuery query, Execution execution) {
+        SessionOptions options = execution.options();
+        return isWhole(query.lastPlan(), execution) && LocalTransaction.mayCountFirst(engine, query, execution)
+                ? Transaction.mostRows(
+                        Math.max(options.maxIntermediateBytes(), options.work().maxWriteBytes()))
+                : 0;
     }
 
     /** A TRUNCATE has to work without the rights and the room that a draft needs, above all on a full disk. */

@@ -9,6 +9,7 @@ import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
 import io.partita.planner.execute.PlanExecutor;
 import io.partita.planner.execute.schema.draft.DraftStore;
+import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.execute.write.lock.TransactionLocks;
 import io.partita.planner.execute.write.transaction.Commit;
 import io.partita.planner.execute.write.transaction.Savepoint;
@@ -31,6 +32,12 @@ public final class LocalTransaction implements SessionTransaction {
 
     /** In front of a draft, a transaction keeps no more items of its tables than this from one statement to the next. */
     private static final int BUFFERED_ITEMS = 2_000;
+
+    /** A smaller batch shares the cost of a flush with others. */
+    private static final int DIRECT_ENTRIES = 500;
+
+    /** A statement that goes straight into the draft costs a layer, which pays from so many rows on. */
+    private static final int DIRECT_ROWS = 10_000;
 
     private final QueryEngine engine;
     private final Transaction transaction;
@@ -64,6 +71,7 @@ public final class LocalTransaction implements SessionTransaction {
                     ? draft().execute(query, parameters, execution)
                     : rehearse(query, parameters, execution);
         }
+        execution.setFittingRows(() -> fittingRows(query, execution));
         execution.forgetBlocks();
         while (true) {
             try {
@@ -112,9 +120,28 @@ public final class LocalTransaction implements SessionTransaction {
     }
 
     static boolean callsForDraft(QueryEngine engine, PreparedQuery query, QueryException failure, Execution execution) {
-        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE
-                && execution.options().allowsDrafts(engine.catalog().capabilities())
+        return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE && mayDraft(engine, query, execution);
+    }
+
+    private static boolean mayDraft(QueryEngine engine, PreparedQuery query, Execution execution) {
+        return execution.options().allowsDrafts(engine.catalog().capabilities())
                 && Draft.canWrite(engine, query.lastPlan());
+    }
+
+    /** Whether a statement writes each row that it finds, and goes to a draft if those are too many. */
+    static boolean mayCountFirst(QueryEngine engine, PreparedQuery query, Execution execution) {
+        return query.lastPlan() instanceof Plan.Writing writing
+                && (!writing.write().inserts() || writing.write().failsOnDuplicates())
+                && mayDraft(engine, query, execution);
+    }
+
+    private int fittingRows(PreparedQuery query, Execution execution) {
+        if (!mayCountFirst(engine, query, execution)) {
+            return 0;
+        }
+        return draft != null && draft.owns(query.lastPlan())
+                ? Math.min(DIRECT_ROWS, transaction.mostRows())
+                : transaction.mostRows();
     }
 
     private Draft draft() {
@@ -166,14 +193,11 @@ public final class LocalTransaction implements SessionTransaction {
             return PreparedQuery.oneByOne(parameters, each -> execute(query, each, execution));
         }
         execution.forgetBlocks();
-        List<BatchResult> inserted = draft != null && parameters.size() > BUFFERED_ITEMS
-                ? draft.tryInsert(query, parameters, execution)
-                : null;
-        if (inserted != null) {
-            return inserted;
-        }
         while (true) {
             PreparedQuery own = admitted(query, execution);
+            if (skipsBuffer(own, parameters.size(), execution)) {
+                return draft().executeEach(own, parameters, execution);
+            }
             Savepoint before = transaction.save();
             List<BatchResult> results = own.executeEach(parameters, execution, transaction);
             if (results.stream()
@@ -190,6 +214,18 @@ public final class LocalTransaction implements SessionTransaction {
             }
             execution.blocks().rewind();
         }
+    }
+
+    /** Whether a batch is large and the draft has its table, or belongs to a load that no commit could take. */
+    private boolean skipsBuffer(PreparedQuery query, int entries, Execution execution) {
+        boolean isLarge = draft != null && draft.owns(query.lastPlan())
+                ? Math.max(entries, execution.loadRows()) >= DIRECT_ENTRIES
+                : execution.loadRows() > transaction.mostRows();
+        return isLarge
+                && query.plan() instanceof Plan.Writing writing
+                && PlanExecutor.isSentTogether(writing.write())
+                && !ConstrainedWrites.mayCascade(writing.write())
+                && mayDraft(engine, query, execution);
     }
 
     @Override

@@ -231,6 +231,7 @@ public final class CopyLoad {
     /** Ends with the first part in which a row fails. */
     private void insertAll(PreparedQuery insert, Batch rows, @Nullable LoadedKeys loaded) throws SQLException {
         int width = plan.columns().size();
+        execution.setLoadRows(loaded == null ? rows.size() : 0);
         for (long done = 0; rows.hasNextPart(); ) {
             execution.checkRunning();
             List<List<@Nullable AttributeValue>> part = rows.nextPart();

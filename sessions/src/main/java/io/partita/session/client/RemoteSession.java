@@ -196,7 +196,8 @@ public final class RemoteSession implements SqlSession {
                         execution.fetchSize(),
                         execution.timeZone(),
                         execution.drawn().own(),
-                        execution.settings()),
+                        execution.settings(),
+                        execution.loadRows()),
                 mode,
                 source.definition().get());
     }

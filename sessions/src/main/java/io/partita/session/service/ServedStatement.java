@@ -48,6 +48,7 @@ final class ServedStatement {
                 settings.timeZone());
         execution.continueFrom(new DrawnNumbers(settings.drawn()));
         execution.show(settings.shown());
+        execution.setLoadRows(settings.loadRows());
         this.requestBytes = requestBytes;
     }
 

@@ -145,6 +145,7 @@ final class Revisions {
             .adding(3, Failure.class, "constraint", null)
             .with(BrokenConstraint.class, "name table parts duplicate")
             .adding(4, BrokenConstraint.class, "detail", "")
+            .adding(4, SessionRequest.Settings.class, "loadRows", 0L)
             .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)
             .adding(4, SessionOptions.ScanPolicy.class, "AUTO", SessionOptions.ScanPolicy.REJECT);
 

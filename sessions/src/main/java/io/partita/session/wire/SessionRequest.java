@@ -59,8 +59,13 @@ public sealed interface SessionRequest {
 
     /** What an execution has beside its options. */
     record Settings(
-            long maxRows, int fetchSize, ZoneId timeZone, DrawnNumbers.Values drawn, Map<String, String> shown) {
-        public static final Settings NONE = new Settings(0, 0, ZoneOffset.UTC, DrawnNumbers.Values.NONE, Map.of());
+            long maxRows,
+            int fetchSize,
+            ZoneId timeZone,
+            DrawnNumbers.Values drawn,
+            Map<String, String> shown,
+            long loadRows) {
+        public static final Settings NONE = new Settings(0, 0, ZoneOffset.UTC, DrawnNumbers.Values.NONE, Map.of(), 0);
     }
 
     /** Whether a request belongs to the transaction of the session. The first such request begins it. */

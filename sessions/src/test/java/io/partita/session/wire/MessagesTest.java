@@ -67,7 +67,8 @@ class MessagesTest {
                         2,
                         ZoneId.of("Asia/Kolkata"),
                         new DrawnNumbers.Values(Map.of("s", 1L), "s"),
-                        Map.of("lock_timeout", "1s")),
+                        Map.of("lock_timeout", "1s"),
+                        0),
                 new SessionRequest.Mode(true, Isolation.SERIALIZABLE, false),
                 -3);
     }

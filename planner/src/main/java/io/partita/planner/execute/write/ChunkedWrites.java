@@ -1,6 +1,9 @@
 package io.partita.planner.execute.write;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.request.ReturnValues;
 import io.partita.planner.execute.access.TrialStore;
 import io.partita.planner.execute.access.UndoingStore;
 import io.partita.planner.execute.query.memory.HeapSize;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +33,27 @@ final class ChunkedWrites implements AutoCloseable {
     /** From how many items on a warning says that they were written one by one. */
     private static final int WORTH_A_WARNING = 1_000;
 
+    /** The part of a statement's memory that the bytes of waiting rows may have. Their objects take several times as much. */
+    private static final int WAITING_SHARE = 8;
+
     private final ReadContext context;
     private final SqlTable table;
     private final String verb;
     private final WriteSender store;
     private final MemoryBound memory;
-    private final List<PendingWrite> chunk = new ArrayList<>();
-    /** The rows of the writes in the chunk. */
-    private final List<Item> rows = new ArrayList<>();
+    private final List<Found> chunk = new ArrayList<>();
+
+    /** Takes the place of the chunk in a draft, which undoes a failed statement; else null. */
+    private final @Nullable WriteBehind<Found> behind;
 
     private final List<Item> images = new ArrayList<>();
     private long chunkBytes;
     private long written;
+
+    /** How many rows may wait before the first is sent; -1 until the first chunk is full, and 0 once it is sent. */
+    private int fittingRows = -1;
+
+    private record Found(Item row, PendingWrite write) {}
 
     /**
      * Writes of one statement.
@@ -56,6 +69,13 @@ final class ChunkedWrites implements AutoCloseable {
                 context.execution(),
                 "of the items that it writes",
                 "write fewer items at a time, or leave out RETURNING");
+        // The action of a foreign key may evaluate defaults, which belong to the statement's thread.
+        Executor writer = table.rules().isReferred(table.name())
+                ? Runnable::run
+                : context.workers().executor();
+        this.behind = context.execution().isInDraft() && !(context.store() instanceof TrialStore)
+                ? new WriteBehind<>(writer, Capabilities.WRITES_PER_SYNC, this::begin)
+                : null;
     }
 
     /** What the statement holds until it has ended. */
@@ -77,12 +97,37 @@ final class ChunkedWrites implements AutoCloseable {
         if (write == null) {
             return;
         }
-        rows.add(row);
-        chunk.add(write);
-        chunkBytes += WriteSender.bytes(write);
-        if (chunkBytes >= WriteSender.CHUNK_BYTES || chunk.size() == WriteSender.CHUNK_WRITES) {
+        if (behind != null) {
+            // The size of an image is not known before it comes.
+            boolean returnsImage = write.request().options().returnValues() != ReturnValues.NONE;
+            behind.add(
+                    new Found(row, write),
+                    Math.max(bytes(row, write), returnsImage ? WriteSender.CHUNK_BYTES / WriteSender.CHUNK_WRITES : 0));
+            return;
+        }
+        chunk.add(new Found(row, write));
+        chunkBytes += fittingRows > 0 ? bytes(row, write) : WriteSender.bytes(write);
+        if ((chunkBytes >= WriteSender.CHUNK_BYTES || chunk.size() >= WriteSender.CHUNK_WRITES) && !waitsForMore()) {
             send();
         }
+    }
+
+    private static long bytes(Item row, PendingWrite write) {
+        return Math.max(row.sizeBytes(), WriteSender.bytes(write));
+    }
+
+    /** Finding rows costs a fraction of locking and keeping them, so a statement first sees whether they fit its transaction. */
+    private boolean waitsForMore() {
+        if (fittingRows < 0) {
+            fittingRows = context.execution().fittingRows();
+        }
+        if (fittingRows > 0 && chunk.size() > fittingRows) {
+            throw new QueryException(
+                    QueryErrorCode.TRANSACTION_TOO_LARGE,
+                    "the statement writes more than the " + fittingRows
+                            + " rows that fit its transaction; write fewer rows at a time");
+        }
+        return fittingRows > 0 && chunkBytes < context.execution().options().maxIntermediateBytes() / WAITING_SHARE;
     }
 
     private boolean isSkipped(Item row, QueryException failure) {
@@ -123,22 +168,45 @@ final class ChunkedWrites implements AutoCloseable {
 
     /** Sends the writes that were added so far. */
     void send() {
-        List<WriteResult> results = store.executeChunk(List.copyOf(chunk));
+        if (behind != null) {
+            behind.flush();
+            return;
+        }
+        List<Found> rows = List.copyOf(chunk);
+        List<PendingWrite> writes = writes(rows);
         chunk.clear();
         chunkBytes = 0;
+        fittingRows = 0;
+        for (int begin = 0; begin < rows.size(); ) {
+            int end = WriteSender.endOfChunk(writes, begin, WriteSender.CHUNK_WRITES);
+            count(rows.subList(begin, end), store.executeChunk(writes.subList(begin, end)));
+            begin = end;
+        }
+    }
+
+    private static List<PendingWrite> writes(List<Found> rows) {
+        return rows.stream().map(Found::write).toList();
+    }
+
+    private Runnable begin(List<Found> rows) {
+        Supplier<List<WriteResult>> results = store.beginChunk(writes(rows));
+        return () -> count(rows, results.get());
+    }
+
+    private void count(List<Found> rows, List<WriteResult> results) {
         QueryException first = null;
         for (int i = 0; i < results.size(); i++) {
             if (!(results.get(i) instanceof WriteResult.Failure failed)) {
                 written += results.get(i).written().items();
-            } else if (!isSkipped(rows.get(i), failed.failure())
+            } else if (!isSkipped(rows.get(i).row(), failed.failure())
                     && failed.failure().outweighs(first)) {
                 // Rows that are written in one transaction share its failure.
                 first = Collections.frequency(results, failed) == 1
-                        ? ofRow(rows.get(i), failed.failure())
+                        ? ofRow(rows.get(i).row(), failed.failure())
                         : failed.failure();
             }
         }
-        rows.clear();
+
         if (first != null) {
             throw first;
         } else if (context.execution().isInDraft()
@@ -173,6 +241,9 @@ final class ChunkedWrites implements AutoCloseable {
 
     @Override
     public void close() {
+        if (behind != null) {
+            behind.close();
+        }
         memory.release();
     }
 }

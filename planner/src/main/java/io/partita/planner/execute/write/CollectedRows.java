@@ -2,9 +2,15 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.planner.execute.access.Cursor;
 import io.partita.planner.execute.query.memory.HeapSize;
 import io.partita.planner.execute.query.memory.MemoryBound;
 import io.partita.planner.execute.query.memory.PackedValues;
+import io.partita.planner.execute.query.spill.RowFile;
+import io.partita.planner.execute.query.spill.SpillFile;
+import io.partita.planner.model.expression.Row;
+import io.partita.planner.model.expression.Tuple;
+import io.partita.planner.model.session.Execution;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +28,28 @@ final class CollectedRows {
 
     /** Reads the rows to their end, and then passes each of them on. */
     static void forEach(Supplier<@Nullable AttributeValue> rows, MemoryBound memory, Consumer<AttributeValue> write) {
+        try (RowFile rest = new RowFile(new SpillFile(memory.execution()))) {
+            Queue<byte[]> blocks = collect(rows, memory, rest);
+            for (byte[] packed = blocks.poll(); packed != null; packed = blocks.poll()) {
+                memory.remove(packed.length);
+                PackedValues.unpack(packed).forEach(write);
+            }
+            Cursor<Row> spilled = rest.drain();
+            for (Row row = spilled.next(); row != null; row = spilled.next()) {
+                write.accept(((Tuple) row).value(0));
+            }
+        }
+    }
+
+    /** Only a draft takes more rows than the memory holds. */
+    private static boolean spills(MemoryBound memory) {
+        Execution execution = memory.execution();
+        return memory.held() > execution.options().maxIntermediateBytes() / 4
+                && execution.options().work().maxSpillBytes() > 0
+                && (execution.isInDraft() || execution.fittingRows() > 0);
+    }
+
+    private static Queue<byte[]> collect(Supplier<@Nullable AttributeValue> rows, MemoryBound memory, RowFile rest) {
         Queue<byte[]> blocks = new ArrayDeque<>();
         List<AttributeValue> block = new ArrayList<>();
         long bytes = 0;
@@ -36,12 +64,15 @@ final class CollectedRows {
                 blocks.add(packed);
                 block.clear();
                 bytes = 0;
+                if (spills(memory)) {
+                    break;
+                }
             }
         }
-        for (byte[] packed = blocks.poll(); packed != null; packed = blocks.poll()) {
-            memory.remove(packed.length);
-            PackedValues.unpack(packed).forEach(write);
+        for (; row != null; row = rows.get()) {
+            rest.add(new Tuple(row));
         }
+        return blocks;
     }
 
     /** The item that a row is the map of. */

@@ -11,10 +11,13 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,7 +96,8 @@ final class WriteSender {
     List<WriteResult> execute(List<? extends @Nullable PendingWrite> writes) {
         List<WriteResult> results = new ArrayList<>(writes.size());
         // Only puts show how large their rows are, so only they may fill a whole sync.
-        int most = context.store().capabilities().hasItemsInProcess()
+        int most = (context.store().capabilities().hasItemsInProcess()
+                                || context.execution().isInDraft())
                         && writes.stream()
                                 .allMatch(write -> write == null || write.request() instanceof WriteRequest.Put)
                 ? Capabilities.WRITES_PER_SYNC
@@ -143,6 +147,23 @@ final class WriteSender {
         return results;
     }
 
+    /**
+     * Sends the first request of each write, on any thread. No two of the writes may update the same item.
+     *
+     * @return completes them as {@link #executeChunk} does, on the statement's thread
+     */
+    Supplier<List<WriteResult>> beginChunk(List<PendingWrite> writes) {
+        List<IndexedWrite> open = IntStream.range(0, writes.size())
+                .mapToObj(i -> new IndexedWrite(i, writes.get(i)))
+                .toList();
+        List<WriteOutcome> outcomes = send(open);
+        return () -> {
+            List<WriteResult> results = Arrays.asList(new WriteResult[open.size()]);
+            complete(advance(open, outcomes, results), results);
+            return results;
+        };
+    }
+
     /** Whether an update may succeed at once, while an earlier one of its item needs a second request. */
     private static boolean mayOvertake(WriteRequest request, Map<PrimaryKey, WriteOptions> undecided) {
         WriteOptions earlier = request instanceof WriteRequest.UpdateItem update ? undecided.get(update.key()) : null;
@@ -155,7 +176,7 @@ final class WriteSender {
         try {
             for (int round = 0; !open.isEmpty(); round++) {
                 contention = awaitTurn(round, contention, open.get(0).write());
-                open = advance(open, results);
+                open = advance(open, send(open), results);
             }
         } catch (QueryException stopped) {
             open.forEach(place -> results.set(place.index(), new WriteResult.Failure(stopped)));
@@ -186,10 +207,14 @@ final class WriteSender {
     /** A write, and where its result belongs. */
     private record IndexedWrite(int index, PendingWrite write) {}
 
-    /** Sends one request of each write, and returns those that are not over. */
-    private List<IndexedWrite> advance(List<IndexedWrite> open, List<WriteResult> results) {
-        List<WriteOutcome> outcomes = heldBack.writeEach(
+    private List<WriteOutcome> send(List<IndexedWrite> open) {
+        return heldBack.writeEach(
                 open.stream().map(place -> place.write().request()).toList());
+    }
+
+    /** Gives each write its outcome, and returns those that are not over. */
+    private List<IndexedWrite> advance(
+            List<IndexedWrite> open, List<WriteOutcome> outcomes, List<WriteResult> results) {
 
         List<IndexedWrite> left = new ArrayList<>();
         for (int i = 0; i < open.size(); i++) {

@@ -187,4 +187,11 @@ public record TableRules(
                 guards,
                 change);
     }
+
+    /** Whether a foreign key refers to the table of these rules. */
+    public boolean isReferred(String table) {
+        return !referrers().isEmpty()
+                || all(TableConstraint.ForeignKey.class).stream()
+                        .anyMatch(key -> key.parent().equals(table));
+    }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,8 @@ public final class Execution extends CallLimit {
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private boolean isInDraft;
+    private long loadRows;
+    private IntSupplier fittingRows = () -> 0;
     private Set<String> lockedTables = Set.of();
     private @Nullable WritePace writePace;
     private @Nullable NumberBlocks blocks;
@@ -94,6 +97,7 @@ public final class Execution extends CallLimit {
         Execution child = child(options.withTransactions(new TransactionOptions(
                 false, TransactionOptions.AtomicStatements.FALSE, own.lockTimeout(), own.snapshotAge(), false)));
         child.isInDraft = true;
+        child.loadRows = loadRows;
         child.listener = listener;
         child.warned = warned;
         child.blocks = blocks();
@@ -102,6 +106,25 @@ public final class Execution extends CallLimit {
 
     public boolean isInDraft() {
         return isInDraft;
+    }
+
+    /** How many rows a COPY writes in all its batches, which it rolls back if one row fails; 0 for other statements. */
+    public long loadRows() {
+        return loadRows;
+    }
+
+    public void setLoadRows(long rows) {
+        loadRows = rows;
+    }
+
+    /** A write that finds more rows than this may fail as too large at once, because its session then takes a draft. It is 0 if that would not. */
+    public int fittingRows() {
+        return fittingRows.getAsInt();
+    }
+
+    /** Only a write of many rows asks the supplier. */
+    public void setFittingRows(IntSupplier rows) {
+        fittingRows = rows;
     }
 
     /** The numbers that the statement has taken from sequences in blocks. */
@@ -335,9 +358,14 @@ public final class Execution extends CallLimit {
 
     /** Adds one request. */
     public void addRequest(Consumed consumed, long itemsRead, long itemsReturned) {
-        tally.accumulateAndGet(new Tally(consumed, 1, itemsRead, itemsReturned), Tally::plus);
+        addRequests(new Tally(consumed, 1, itemsRead, itemsReturned));
+    }
+
+    /** The same for the sum of several. */
+    public void addRequests(Tally sum) {
+        tally.accumulateAndGet(sum, Tally::plus);
         if (parent != null) {
-            parent.addRequest(consumed, itemsRead, itemsReturned);
+            parent.addRequests(sum);
         }
     }
 

@@ -1,11 +1,14 @@
 package io.partita.shell.backup;
 
+import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.backup.RestoreGroup;
 import io.partita.engine.api.backup.SourceTable;
 import io.partita.engine.api.capacity.CapacityChange;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.restore.RestoreMark;
 import io.partita.engine.api.restore.SavedSequences;
@@ -19,7 +22,7 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.archive.ArchivedDatabase.Restorable;
-import io.partita.engine.partitions.load.job.ItemLoader;
+import io.partita.engine.partitions.load.job.RepeatedPuts;
 import io.partita.shell.progress.Progress;
 import java.util.List;
 import java.util.Map;
@@ -129,15 +132,18 @@ public final class DatabaseRestore {
                 .withIndexes(source.indexes().stream()
                         .filter(index -> !index.isGlobal())
                         .toList());
-        ItemLoader loader = new ItemLoader(
-                store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()), Runnable::run);
-        table.items().read(() -> {}, item -> {
-            loader.accept(item);
-            if (++items % ITEMS_BETWEEN_REPORTS == 0) {
-                progress.at(-1, items);
-            }
-        });
-        loader.flush();
+        RepeatedPuts puts =
+                new RepeatedPuts(store, store.createTable(plain), pause -> LockSupport.parkNanos(pause.toNanos()));
+        try (WriteBehind<Item> loader = new WriteBehind<>(
+                batch -> new Thread(batch, "partita-restore").start(), Capabilities.WRITES_PER_SYNC, puts)) {
+            table.items().read(() -> {}, item -> {
+                loader.add(item, item.sizeBytes());
+                if (++items % ITEMS_BETWEEN_REPORTS == 0) {
+                    progress.at(-1, items);
+                }
+            });
+            loader.flush();
+        }
         source.indexes().stream()
                 .filter(IndexDefinition::isGlobal)
                 .forEach(index -> store.updateTable(new TableUpdate.AddIndex(name, index)));

@@ -94,4 +94,29 @@ public record Consumed(double readUnits, double writeUnits, List<IndexUnits> ind
         }
         return sum;
     }
+
+    /** Adds many, of which neighbours are mostly equal. */
+    public static Consumed sum(List<Consumed> all) {
+        Consumed sum = NOTHING;
+        for (int begin = 0, end = 0; begin < all.size(); begin = end) {
+            while (end < all.size() && all.get(end).equals(all.get(begin))) {
+                end++;
+            }
+            sum = sum.plus(all.get(begin).times(end - begin));
+        }
+        return sum;
+    }
+
+    private Consumed times(int count) {
+        return count == 1
+                ? this
+                : new Consumed(
+                        count * readUnits,
+                        count * writeUnits,
+                        indexes.stream()
+                                .map(each -> new IndexUnits(
+                                        each.index(), count * each.readUnits(), count * each.writeUnits()))
+                                .toList(),
+                        new Saved(count * saved.hits(), count * saved.readUnits()));
+    }
 }

@@ -7,6 +7,7 @@ import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchWriteRequest;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.QueryRequest;
 import io.partita.engine.api.request.RangeReads;
@@ -111,6 +112,11 @@ record DirectAccess(SessionEntrance.Tables tables, Permission permission, Standi
                 && (reads == null
                         || (reads.queries().stream().allMatch(this::allows)
                                 && reads.scans().stream().allMatch(this::allows)));
+    }
+
+    boolean allows(BatchWriteRequest batch) {
+        return batch.writes().stream()
+                .allMatch(write -> allows(Action.BATCH_WRITE_ITEM, write.table(), null, () -> partition(write), false));
     }
 
     boolean allowsEach(List<WriteRequest> writes, boolean inTransaction) {

@@ -14,6 +14,8 @@ import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.BatchWriteRequest;
+import io.partita.engine.api.request.BatchWriteResponse;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.GetRequest;
 import io.partita.engine.api.request.GetResponse;
@@ -170,6 +172,15 @@ final class SessionStore extends ForwardingStore {
                     return header == null ? outcomes : withRetries(writes, outcomes);
                 },
                 () -> super.writeEach(writes));
+    }
+
+    @Override
+    public BatchWriteResponse batchWrite(BatchWriteRequest request) {
+        return change(
+                "BatchWriteItem",
+                access -> access.allows(request),
+                () -> store.batchWrite(request),
+                () -> super.batchWrite(request));
     }
 
     /** The long change of a table relies on the retries of a request to outlast a change of leader. The order of its writes does not matter. */

@@ -22,6 +22,7 @@ import io.partita.planner.execute.access.Workers;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
@@ -199,7 +200,13 @@ public final class MeteredStore {
         execution.checkRunning();
         execution.countEffect();
         List<WriteOutcome> outcomes = execution.apply(() -> store.writeEach(requests));
-        outcomes.forEach(this::tallied);
+        List<Consumed> done = new ArrayList<>(outcomes.size());
+        for (WriteOutcome outcome : outcomes) {
+            if (outcome instanceof WriteOutcome.Done written) {
+                done.add(written.response().consumed());
+            }
+        }
+        execution.addRequests(new Execution.Tally(Consumed.sum(done), done.size(), 0, 0));
         return outcomes;
     }
 

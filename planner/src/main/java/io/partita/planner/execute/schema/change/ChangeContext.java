@@ -58,6 +58,15 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
         return store().catalogWatch().indexesAnswerForGuards();
     }
 
+    /** How many new rows of a table go into one call. Where capacity may slow them down, the lease has to be renewed after fewer. */
+    int chunkRows(SqlTable table) {
+        return catalog.isOnPartita()
+                        && table.definition().settings().throughput() == null
+                        && table.definition().settings().capacity().maxima().isEmpty()
+                ? Capabilities.WRITES_PER_SYNC
+                : MOST_PAGE_ROWS;
+    }
+
     ItemStore store() {
         return reads.store();
     }

@@ -1,10 +1,10 @@
 package io.partita.planner.execute.schema.change;
 
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.request.TransactWriteRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.Fence;
@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,8 +58,6 @@ import org.jspecify.annotations.Nullable;
 public final class TableChanges {
     /** The most violations that CHECK TABLE lists. */
     public static final int MOST_VIOLATIONS = 1_000;
-
-    private static final int CHUNK_ROWS = 500;
 
     private final ChangeContext context;
     private final Settling settling;
@@ -308,26 +307,24 @@ public final class TableChanges {
         WriteOptions options = table.primaryKey().stream().anyMatch(table::holdsInstants)
                 ? TableMove.ifAbsent(table)
                 : WriteOptions.DEFAULT;
-        List<Item> chunk = new ArrayList<>();
-        long count = 0;
-        long bytes = 0;
-        try (RowSource rows = query.get()) {
+        AtomicLong count = new AtomicLong();
+        WriteBehind.Writer<Item> writer = chunk -> {
+            context.insert(lease, table.name(), table, chunk, options);
+            return () -> context.execution()
+                    .report(new Execution.Progress("filling " + table.name(), count.addAndGet(chunk.size()), 0));
+        };
+        try (RowSource rows = query.get();
+                WriteBehind<Item> chunks =
+                        new WriteBehind<>(context.reads().workers().executor(), context.chunkRows(table), writer)) {
             for (AttributeValue row = rows.next(); row != null; row = rows.next()) {
                 Item item = columns.row(
                         Item.of(Hidden.without(((AttributeValue.MapValue) row).entries())),
                         context.reads().arguments());
                 WriteKeys.require(table, item);
-                chunk.add(table.rowRules().complete(item));
-                bytes += item.sizeBytes();
-                if (++count % CHUNK_ROWS == 0 || bytes >= TransactWriteRequest.MAX_BYTES) {
-                    context.insert(lease, table.name(), table, chunk, options);
-                    chunk.clear();
-                    bytes = 0;
-                    context.execution().report(new Execution.Progress("filling " + table.name(), count, 0));
-                }
+                chunks.add(table.rowRules().complete(item), item.sizeBytes());
             }
+            chunks.flush();
         }
-        context.insert(lease, table.name(), table, chunk, options);
     }
 
     /** Fails if one of the tables of a statement could not be dropped now. */

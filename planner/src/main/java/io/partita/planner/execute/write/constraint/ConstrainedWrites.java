@@ -16,6 +16,7 @@ import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.WriteExecutor;
 import io.partita.planner.execute.write.WriteKeys;
 import io.partita.planner.execute.write.transaction.AtomicStatement;
+import io.partita.planner.execute.write.transaction.CurrentItems;
 import io.partita.planner.execute.write.transaction.Savepoint;
 import io.partita.planner.execute.write.transaction.StatementRules;
 import io.partita.planner.execute.write.transaction.Transaction;
@@ -84,6 +85,11 @@ public final class ConstrainedWrites implements StatementRules {
         return table.rowRules().complete(table.rowRules().withoutGenerated(keyed, before));
     }
 
+    /** Whether a foreign key may make a write change other rows. */
+    public static boolean mayCascade(WritePlan plan) {
+        return areNeeded(plan) && ReferenceChecks.hasChildren(plan.table()) && !plan.failsOnDuplicates();
+    }
+
     /** Whether a write needs this. One that does not pays nothing for the constraints of its table. */
     public static boolean areNeeded(WritePlan plan) {
         return Watched.concerns(plan);
@@ -147,8 +153,7 @@ public final class ConstrainedWrites implements StatementRules {
 
     @Override
     public Step begin(Transaction transaction) {
-        Enforcement enforcement = enforcement(transaction);
-        unfinished = enforcement.foreignKeys().unfinished();
+        Enforcement enforcement = ofPart(transaction.current());
         return new Step() {
             @Override
             public List<WriteOutcome> writeEach(List<WriteRequest> requests) {
@@ -167,6 +172,12 @@ public final class ConstrainedWrites implements StatementRules {
 
     private Enforcement enforcement(Transaction transaction) {
         return new Enforcement(plan, transaction.current(), relatives, defaults, context, writeId());
+    }
+
+    private Enforcement ofPart(CurrentItems items) {
+        Enforcement enforcement = new Enforcement(plan, items, relatives, defaults, context, writeId());
+        unfinished = enforcement.foreignKeys().unfinished();
+        return enforcement;
     }
 
     private void finishCascades() {
@@ -223,6 +234,12 @@ public final class ConstrainedWrites implements StatementRules {
     public ItemStore forEachRow(@Nullable Transaction transaction, ItemStore store) {
         int most = groupSize(store);
         boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);
+        if (transaction == null
+                && !Watched.movesRows(plan)
+                && atomic.isUndoneInDraft(plan.table().name())) {
+            RowSets sets = guarded(() -> new RowSets(plan, relatives, atomic, this::ofPart, context.on(store)));
+            return new Routing(store, false, requests -> inSets(sets, requests));
+        }
         return new Routing(store, transaction != null, requests -> {
             if (onlyReads && TimeSpellings.areUnrivalled(plan.table(), requests, store, context)) {
                 return store.writeEach(requests);
@@ -233,6 +250,22 @@ public final class ConstrainedWrites implements StatementRules {
             }
             return outcomes;
         });
+    }
+
+    private List<WriteOutcome> inSets(RowSets sets, List<WriteRequest> requests) {
+        List<WriteOutcome> outcomes = new ArrayList<>(requests.size());
+        while (outcomes.size() < requests.size()) {
+            List<WriteRequest> rows =
+                    requests.subList(outcomes.size(), Math.min(requests.size(), outcomes.size() + sets.size()));
+            List<WriteOutcome> done = guarded(() -> sets.write(rows));
+            if (done == null) {
+                unfinished = List.of();
+                done = attempt(null, rows);
+            }
+            finishCascades();
+            outcomes.addAll(done);
+        }
+        return outcomes;
     }
 
     /** Returns what the writes would answer, and commits nothing. Each is checked against the stored rows, and the few writes before it. */

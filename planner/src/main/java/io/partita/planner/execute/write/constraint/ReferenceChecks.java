@@ -12,7 +12,6 @@ import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.write.transaction.CurrentItems;
 import io.partita.planner.execute.write.transaction.ItemId;
 import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.constraint.TableConstraint.ForeignKey;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.expression.Arguments;
@@ -31,9 +30,7 @@ record ReferenceChecks(CurrentItems items, Arguments arguments, long write) {
 
     /** Whether a foreign key refers to a table. A delete then waits for new children before it holds up the writers of its row. */
     static boolean hasChildren(SqlTable table) {
-        return !table.rules().referrers().isEmpty()
-                || table.rules().all(ForeignKey.class).stream()
-                        .anyMatch(key -> key.parent().equals(table.name()));
+        return table.rules().isReferred(table.name());
     }
 
     /** Passes on the children of a parent. The commit fails if another transaction adds one after the stamp was read, which is first. */

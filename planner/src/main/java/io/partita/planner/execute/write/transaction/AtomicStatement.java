@@ -96,6 +96,22 @@ public final class AtomicStatement {
         }
     }
 
+    /** Whether the statement goes straight into a draft that owns a table, and is undone there if one row fails. */
+    public boolean isUndoneInDraft(String table) {
+        Transaction outer = transactions.outer();
+        Transaction.Parts parts = outer == null ? null : outer.parts();
+        return parts != null
+                && execution.isInDraft()
+                && outer.owns(table)
+                && (!parts.isBatch() || execution.loadRows() > 0);
+    }
+
+    /** New items for some rows of such a statement. */
+    public OwnedItems ownedItems() {
+        return new OwnedItems(
+                transactions.begin(Isolation.READ_COMMITTED), Objects.requireNonNull(transactions.outer()));
+    }
+
     /** Reads items in a transaction that commits nothing. */
     public void read(Consumer<CurrentItems> reading) {
         Transaction own = transactions.begin(Isolation.READ_COMMITTED);

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The items of a transaction with all its writes, those of the running statement included. A read makes the commit depend on
  * nothing; the caller says what it depends on. For one statement and one thread.
  */
-public final class CurrentItems {
+public sealed class CurrentItems permits OwnedItems {
     private final ItemStore store;
     private final Transaction transaction;
     private final StatementWrites writes;
@@ -186,6 +186,12 @@ public final class CurrentItems {
                 return;
             }
         }
+        forEachStored(
+                table, schema, range, id -> own.get(id) != null && own.get(id).isWritten(), visitor);
+    }
+
+    final void forEachStored(
+            String table, KeySchema schema, KeyCondition range, Predicate<ItemId> isWritten, Predicate<Item> visitor) {
         Item start = null;
         do {
             Page page = store.query(new QueryRequest(
@@ -199,8 +205,7 @@ public final class CurrentItems {
                             .startingAfter(start)));
             queried = queried.plus(page.consumed());
             for (Item item : page.items()) {
-                TrackedItem known = own.get(new ItemId(table, KeyValues.of(schema, item)));
-                if ((known == null || !known.isWritten()) && !visitor.test(item)) {
+                if (!isWritten.test(new ItemId(table, KeyValues.of(schema, item))) && !visitor.test(item)) {
                     return;
                 }
             }

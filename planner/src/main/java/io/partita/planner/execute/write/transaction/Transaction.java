@@ -125,8 +125,9 @@ public final class Transaction implements TableQueue.Waiter {
      * @param owned by the draft when the statement began
      * @param forQueries reads as any statement of the transaction does
      * @param forChecks shows the latest rows with the transaction's own, and makes the commit depend on nothing
+     * @param isBatch whether each row is a statement, whose checks cannot wait for later rows
      */
-    record Parts(Set<String> owned, ItemStore forQueries, ItemStore forChecks) {}
+    record Parts(Set<String> owned, ItemStore forQueries, ItemStore forChecks, boolean isBatch) {}
 
     /**
      * A transaction without writes.
@@ -390,6 +391,15 @@ public final class Transaction implements TableQueue.Waiter {
         return images == null ? state : images.keptBy(state);
     }
 
+    /** No more rows than this fit a transaction with such a heap. */
+    public static int mostRows(long heapBytes) {
+        return TransactionLimits.mostRows(heapBytes);
+    }
+
+    public int mostRows() {
+        return mostRows(maxHeapBytes);
+    }
+
     public int size() {
         return items.size();
     }
@@ -570,7 +580,7 @@ public final class Transaction implements TableQueue.Waiter {
     }
 
     /** Begins a statement that goes straight into its draft. */
-    public void beginParts(String text, Execution execution) {
+    public void beginParts(String text, boolean isBatch, Execution execution) {
         TransactionOptions options = execution.options().transactions();
         takesStatements = true;
         limitHeap(execution.options());
@@ -580,7 +590,7 @@ public final class Transaction implements TableQueue.Waiter {
         onlooker.tables = tables;
         onlooker.items = items;
         onlooker.ended = true;
-        parts = new Parts(owned(), forQueries, onlooker.begin(latest, false, options));
+        parts = new Parts(owned(), forQueries, onlooker.begin(latest, false, options), isBatch);
     }
 
     /** Comes after such a statement, whether it has failed or not. */
@@ -644,8 +654,9 @@ public final class Transaction implements TableQueue.Waiter {
      */
     boolean defer(DeferredCheck check, long bytes) {
         Transaction keeper = Objects.requireNonNullElse(outer, this);
-        boolean canWait = outer == null
-                ? takesStatements && deferred.defers(check.key())
+        Parts running = keeper.parts;
+        boolean canWait = outer == null || (running != null && running.isBatch())
+                ? keeper.takesStatements && keeper.deferred.defers(check.key())
                 : keeper.deferred.bytes() < keeper.maxHeapBytes;
         if (canWait) {
             keeper.putOff(check, bytes);

@@ -135,4 +135,9 @@ record TransactionLimits(Capabilities capabilities, TransactionLimit limit, long
     private String text(TrackedItem item) {
         return item.id().text(tables.used(item.id().table()).key());
     }
+
+    static int mostRows(long heapBytes) {
+        return (int) Math.max(
+                TransactWriteRequest.MAX_WRITES, Math.min(TransactionLimit.PARTITA.items(), heapBytes / WRITE_HEAP));
+    }
 }

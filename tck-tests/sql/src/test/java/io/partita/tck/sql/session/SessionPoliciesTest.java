@@ -281,7 +281,7 @@ class SessionPoliciesTest {
                         new PreparedQuery.Source(text, SessionOptions.DEFAULT, List.of(), Map.of()),
                         List.of(List.of()),
                         false,
-                        new SessionRequest.Settings(0, 0, ZoneId.of("UTC"), DrawnNumbers.Values.NONE, Map.of()),
+                        new SessionRequest.Settings(0, 0, ZoneId.of("UTC"), DrawnNumbers.Values.NONE, Map.of(), 0),
                         SessionRequest.Mode.AUTO_COMMIT,
                         0)));
                 assertThat(messages.reply(link.receive(0)).toString())

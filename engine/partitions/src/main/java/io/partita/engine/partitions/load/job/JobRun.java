@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.load.job;
 
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
@@ -28,7 +29,7 @@ final class JobRun implements JobWork.Run {
     private final @Nullable StagedTable target;
     private final Map<String, AtomicLong> counts = new ConcurrentHashMap<>();
     private final AtomicLong beats = new AtomicLong();
-    private @Nullable ItemLoader loader;
+    private @Nullable WriteBehind<Item> loader;
     private int attempts;
     private volatile Job.@Nullable End end;
     private volatile boolean isOver;
@@ -64,7 +65,7 @@ final class JobRun implements JobWork.Run {
             }
             work.prepare(job);
         } catch (StoreException failure) {
-            if (!ItemLoader.mayPass(failure)) {
+            if (!mayPass(failure)) {
                 isOver = true;
                 records.delete(job, owner);
             }
@@ -98,7 +99,7 @@ final class JobRun implements JobWork.Run {
 
     @Override
     public void put(Item item) {
-        Objects.requireNonNull(loader).accept(item);
+        Objects.requireNonNull(loader).add(item, item.sizeBytes());
     }
 
     /** Whether the job has ended, or belongs to another process now. */
@@ -153,7 +154,7 @@ final class JobRun implements JobWork.Run {
             }
             return new Job.End(context.host().now(), null, "");
         } catch (StoreException failure) {
-            if (ItemLoader.mayPass(failure) && attempts < MOST_ATTEMPTS) {
+            if (mayPass(failure) && attempts < MOST_ATTEMPTS) {
                 context.threads().report(name(), failure);
                 return null;
             }
@@ -166,7 +167,7 @@ final class JobRun implements JobWork.Run {
             return failed(ErrorCode.INTERNAL, "The job failed unexpectedly; please report this: " + defect);
         } finally {
             if (loader != null) {
-                loader.settle();
+                loader.close();
             }
             loader = null;
         }
@@ -186,5 +187,12 @@ final class JobRun implements JobWork.Run {
 
     String name() {
         return "the job " + JobRecords.id(job.kind(), job.id());
+    }
+
+    /** Whether work that can be done twice may succeed at another attempt. */
+    static boolean mayPass(StoreException failure) {
+        return failure.code().retry() == ErrorCode.Retry.LATER
+                || failure.code() == ErrorCode.UNKNOWN_OUTCOME
+                || failure.code() == ErrorCode.SNAPSHOT_GONE;
     }
 }

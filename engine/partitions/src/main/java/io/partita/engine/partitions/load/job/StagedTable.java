@@ -1,7 +1,10 @@
 package io.partita.engine.partitions.load.job;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.TableDefinition;
@@ -11,6 +14,7 @@ import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -69,12 +73,12 @@ final class StagedTable {
         return true;
     }
 
-    ItemLoader loader() {
-        return new ItemLoader(
-                context.store(),
-                context.store().describeTable(hidden),
-                context::pause,
-                batch -> context.inBackground("load", batch));
+    WriteBehind<Item> loader() {
+        return new WriteBehind<>(
+                batch -> context.inBackground("load", batch),
+                Capabilities.WRITES_PER_SYNC,
+                new RepeatedPuts(context.store(), context.store().describeTable(hidden), context::pause),
+                () -> context.pause(Duration.ofMillis(1)));
     }
 
     void publish() {

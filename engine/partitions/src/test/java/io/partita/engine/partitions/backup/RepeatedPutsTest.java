@@ -5,7 +5,9 @@ import static io.partita.engine.partitions.backup.BackupBench.TABLE;
 import static io.partita.engine.partitions.backup.BackupBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.partita.engine.partitions.load.job.ItemLoader;
+import io.partita.engine.api.background.WriteBehind;
+import io.partita.engine.api.item.Item;
+import io.partita.engine.partitions.load.job.RepeatedPuts;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
@@ -13,20 +15,23 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Loads of several batches, which another thread writes. */
-final class ItemLoaderTest {
+final class RepeatedPutsTest {
     private final BackupBench bench = new BackupBench();
     private final ExecutorService writers = Executors.newCachedThreadPool();
-    private final ItemLoader loader =
-            new ItemLoader(bench.store, bench.store.describeTable(TABLE), pause -> Thread.onSpinWait(), writers);
+    private final WriteBehind<Item> loader = new WriteBehind<>(
+            writers,
+            2_000,
+            new RepeatedPuts(bench.store, bench.store.describeTable(TABLE), pause -> Thread.onSpinWait()));
 
     @AfterEach
     void close() {
+        loader.close();
         writers.shutdown();
         bench.close();
     }
 
     private void put(int items) {
-        IntStream.range(0, items).forEach(i -> loader.accept(item("pk", "k" + i % 10, "round", i / 10)));
+        IntStream.range(0, items).forEach(i -> loader.add(item("pk", "k" + i % 10, "round", i / 10), 1));
     }
 
     @Test
@@ -42,7 +47,7 @@ final class ItemLoaderTest {
 
     @Test
     void theFailureOfAnEarlierBatchReachesTheCaller() {
-        loader.accept(item("other", "k"));
+        loader.add(item("other", "k"), 1);
         put(2_010);
 
         assertThat(refusal(loader::flush)).hasMessageContaining("pk");
