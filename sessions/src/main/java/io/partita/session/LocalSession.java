@@ -49,9 +49,13 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
 
     private int fittingRows(PreparedQuery query, Execution execution) {
         SessionOptions options = execution.options();
-        return isWhole(query.lastPlan(), execution) && LocalTransaction.mayCountFirst(engine, query, execution)
-                ? Transaction.mostRows(
-                        Math.max(options.maxIntermediateBytes(), options.work().maxWriteBytes()))
+        return isWhole(query.lastPlan(), execution)
+                ? FittingRows.of(
+                        engine,
+                        query,
+                        execution,
+                        Transaction.mostRows(Math.max(
+                                options.maxIntermediateBytes(), options.work().maxWriteBytes())))
                 : 0;
     }
 

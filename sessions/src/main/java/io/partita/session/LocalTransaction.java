@@ -36,9 +36,6 @@ public final class LocalTransaction implements SessionTransaction {
     /** A smaller batch shares the cost of a flush with others. */
     private static final int DIRECT_ENTRIES = 500;
 
-    /** A statement that goes straight into the draft costs a layer, which pays from so many rows on. */
-    private static final int DIRECT_ROWS = 10_000;
-
     private final QueryEngine engine;
     private final Transaction transaction;
     private final List<Saved> savepoints = new ArrayList<>();
@@ -123,25 +120,15 @@ public final class LocalTransaction implements SessionTransaction {
         return failure.code() == QueryErrorCode.TRANSACTION_TOO_LARGE && mayDraft(engine, query, execution);
     }
 
-    private static boolean mayDraft(QueryEngine engine, PreparedQuery query, Execution execution) {
+    static boolean mayDraft(QueryEngine engine, PreparedQuery query, Execution execution) {
         return execution.options().allowsDrafts(engine.catalog().capabilities())
                 && Draft.canWrite(engine, query.lastPlan());
     }
 
-    /** Whether a statement writes each row that it finds, and goes to a draft if those are too many. */
-    static boolean mayCountFirst(QueryEngine engine, PreparedQuery query, Execution execution) {
-        return query.lastPlan() instanceof Plan.Writing writing
-                && (!writing.write().inserts() || writing.write().failsOnDuplicates())
-                && mayDraft(engine, query, execution);
-    }
-
+    /** A statement that goes straight into a table of the draft costs a layer, which pays only for very many rows. */
     private int fittingRows(PreparedQuery query, Execution execution) {
-        if (!mayCountFirst(engine, query, execution)) {
-            return 0;
-        }
-        return draft != null && draft.owns(query.lastPlan())
-                ? Math.min(DIRECT_ROWS, transaction.mostRows())
-                : transaction.mostRows();
+        int rows = FittingRows.of(engine, query, execution, transaction.mostRows());
+        return draft != null && draft.owns(query.lastPlan()) ? Math.min(FittingRows.VERY_MANY, rows) : rows;
     }
 
     private Draft draft() {
@@ -220,7 +207,7 @@ public final class LocalTransaction implements SessionTransaction {
     private boolean skipsBuffer(PreparedQuery query, int entries, Execution execution) {
         boolean isLarge = draft != null && draft.owns(query.lastPlan())
                 ? Math.max(entries, execution.loadRows()) >= DIRECT_ENTRIES
-                : execution.loadRows() > transaction.mostRows();
+                : execution.loadRows() >= DIRECT_ENTRIES && execution.loadRows() > fittingRows(query, execution);
         return isLarge
                 && query.plan() instanceof Plan.Writing writing
                 && PlanExecutor.isSentTogether(writing.write())

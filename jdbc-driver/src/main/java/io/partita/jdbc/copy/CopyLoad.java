@@ -1,13 +1,18 @@
 package io.partita.jdbc.copy;
 
+import io.partita.engine.api.Capabilities;
+import io.partita.engine.api.background.WriteBehind;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.TransactionLimit;
+import io.partita.engine.api.session.CurrentUser;
 import io.partita.jdbc.error.SqlErrors;
 import io.partita.jdbc.error.SqlState;
 import io.partita.jdbc.statement.Batch;
 import io.partita.jdbc.statement.BoundParameters;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
+import io.partita.planner.execute.query.memory.HeapSize;
+import io.partita.planner.execute.write.transaction.Transaction;
 import io.partita.planner.model.column.ColumnRule;
 import io.partita.planner.model.column.ColumnRules;
 import io.partita.planner.model.error.QueryErrorCode;
@@ -24,12 +29,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One COPY FROM. It reads and checks all lines before it writes the first row, and keeps them in a {@link Batch} meanwhile. Rows that are too many for
- * one transaction are written in parts, and deleted again if a later one breaks a constraint.
+ * One COPY FROM. It reads and checks lines before it writes the first row, and keeps them in a {@link Batch} meanwhile. Rows that are too many for one
+ * commit go into a draft while the remaining lines are read. Without drafts they are written in parts, and deleted again if a later one breaks a constraint.
  */
 public final class CopyLoad {
     /** A row in a transaction takes about so many times the heap of its fields. */
@@ -42,6 +49,28 @@ public final class CopyLoad {
     private final CopyTarget target;
     private final Execution execution;
     private final long memory;
+    private long rowsRead;
+    private boolean writesWhileReading;
+
+    private interface Writing {
+        void run() throws SQLException;
+    }
+
+    /** Takes the values of a row, followed by its line. */
+    private interface RowSink {
+        void add(List<@Nullable AttributeValue> entry) throws SQLException;
+    }
+
+    /** Carries the failure of a write past the reading, which would blame its own line. */
+    private static final class FailedWrite extends RuntimeException {
+        private static final long serialVersionUID = 1;
+        private final SQLException failure;
+
+        FailedWrite(SQLException failure) {
+            super(failure);
+            this.failure = failure;
+        }
+    }
 
     public CopyLoad(Plan.CopyingIn plan, CopyTarget target, Execution execution) {
         this.plan = plan;
@@ -66,14 +95,14 @@ public final class CopyLoad {
         }
     }
 
-    /** What a caller does between the last line and the first write. */
+    /** What a caller does after the last line, before any row is committed. */
     @FunctionalInterface
     public interface BeforeWriting {
         /** Gets whether the rows may be too many for one transaction. */
         void prepare(boolean isLarge) throws SQLException;
     }
 
-    /** The same for any format, with a step before the first write. */
+    /** The same for any format, with a step after the last line. */
     public long run(CopyRows data, BeforeWriting step) throws SQLException {
         PreparedQuery insert =
                 target.prepare("INSERT INTO " + quoted(plan.table().name())
@@ -81,14 +110,23 @@ public final class CopyLoad {
                         + " OVERRIDING SYSTEM VALUE VALUES ("
                         + String.join(", ", Collections.nCopies(plan.columns().size(), "?")) + ")");
         try (Batch rows = new Batch(memory)) {
-            read(data, new BoundParameters(insert), Arguments.of(List.of(), Instant.EPOCH, execution), rows);
+            boolean isWhole = execution.options().draftsDefinitions(insert.capabilities())
+                    && execution.options().keepsStatementsWhole(insert.capabilities());
+            if (read(data, insert, isWhole ? Transaction.mostRows(memory) + 1 : Long.MAX_VALUE, rows::add)) {
+                Writing all = () -> insertWhileReading(insert, rows, data, step);
+                if (target.isInTransaction()) {
+                    inOpenTransaction(all);
+                } else {
+                    inOwnTransaction(all);
+                }
+                return rowsRead;
+            }
             step.prepare(rows.unpackedBytes() > memory / TRANSACTION_FACTOR
                     || rows.size() > TransactionLimit.PARTITA.items() / 2);
             if (target.isInTransaction()) {
-                inOpenTransaction(insert, rows);
-            } else if (execution.options().draftsDefinitions(insert.capabilities())
-                    && execution.options().keepsStatementsWhole(insert.capabilities())) {
-                inOwnTransaction(insert, rows);
+                inOpenTransaction(() -> insertAll(insert, rows, null));
+            } else if (isWhole) {
+                inOwnTransaction(() -> insertAll(insert, rows, null));
             } else if (rows.unpackedBytes() > memory / TRANSACTION_FACTOR
                     || rows.size() > TransactionLimit.PARTITA.items()) {
                 inParts(insert, rows);
@@ -103,9 +141,10 @@ public final class CopyLoad {
         return '"' + name.replace("\"", "\"\"") + '"';
     }
 
-    /** An entry of the batch is the values of a row, and then its line. */
-    private void read(CopyRows reader, BoundParameters parameters, Arguments arguments, Batch rows)
-            throws SQLException {
+    /** Reads rows until so many have been read in all, and returns false if the data has ended before. */
+    private boolean read(CopyRows reader, PreparedQuery insert, long most, RowSink rows) throws SQLException {
+        BoundParameters parameters = new BoundParameters(insert);
+        Arguments arguments = Arguments.of(List.of(), Instant.EPOCH, execution);
 
         List<ColumnRule> rules = plan.columns().stream()
                 .map(ColumnRules.of(plan.table().definition())::of)
@@ -117,12 +156,19 @@ public final class CopyLoad {
                 entry.add(AttributeValue.of(reader.line()));
 
                 rows.add(entry);
-                if (rows.size() % PROGRESS_ROWS == 0) {
+                if (++rowsRead % PROGRESS_ROWS == 0) {
                     execution.checkRunning();
-                    execution.report(
-                            new Execution.Progress("reading " + plan.table().name(), rows.size(), 0));
+                    execution.report(new Execution.Progress(
+                            (writesWhileReading ? "loading " : "reading ")
+                                    + plan.table().name(),
+                            rowsRead,
+                            0));
+                }
+                if (rowsRead == most) {
+                    return true;
                 }
             }
+            return false;
         } catch (SQLException refusal) {
             throw at(reader.line(), refusal);
         } catch (CharacterCodingException notText) {
@@ -163,10 +209,10 @@ public final class CopyLoad {
         }
     }
 
-    private void inOpenTransaction(PreparedQuery insert, Batch rows) throws SQLException {
+    private void inOpenTransaction(Writing rows) throws SQLException {
         target.control(SAVEPOINT);
         try {
-            insertAll(insert, rows, null);
+            rows.run();
         } catch (SQLException | RuntimeException failure) {
             try {
                 target.control("ROLLBACK TO " + SAVEPOINT);
@@ -189,7 +235,7 @@ public final class CopyLoad {
                 }
             }
             try {
-                inOwnTransaction(insert, first);
+                inOwnTransaction(() -> insertAll(insert, first, null));
             } catch (SQLException failure) {
                 if (!QueryErrorCode.TRANSACTION_TOO_LARGE.sqlState().equals(failure.getSQLState())
                         && !QueryErrorCode.TRANSACTION_REFUSED.sqlState().equals(failure.getSQLState())) {
@@ -200,10 +246,10 @@ public final class CopyLoad {
         }
     }
 
-    private void inOwnTransaction(PreparedQuery insert, Batch rows) throws SQLException {
+    private void inOwnTransaction(Writing rows) throws SQLException {
         target.control("BEGIN");
         try {
-            insertAll(insert, rows, null);
+            rows.run();
             target.control("COMMIT");
         } finally {
             if (target.isInTransaction()) {
@@ -230,25 +276,68 @@ public final class CopyLoad {
 
     /** Ends with the first part in which a row fails. */
     private void insertAll(PreparedQuery insert, Batch rows, @Nullable LoadedKeys loaded) throws SQLException {
-        int width = plan.columns().size();
+
         execution.setLoadRows(loaded == null ? rows.size() : 0);
         for (long done = 0; rows.hasNextPart(); ) {
             execution.checkRunning();
             List<List<@Nullable AttributeValue>> part = rows.nextPart();
-            List<BatchResult> results = target.executeEach(
-                    insert, part.stream().map(entry -> entry.subList(0, width)).toList());
-            if (loaded != null) {
-                loaded.add(results);
-            }
-            for (int row = 0; row < results.size(); row++) {
-                if (results.get(row) instanceof BatchResult.Failed failed
-                        && part.get(row).get(width) instanceof AttributeValue.NumberValue line) {
-                    throw at(line.value().longValue(), SqlErrors.of(failed.failure()));
-                }
-            }
+            insertPart(insert, part, loaded);
             done += part.size();
-            execution.report(new Execution.Progress("loading " + plan.table().name(), done, rows.size()));
+            execution.report(new Execution.Progress(
+                    "loading " + plan.table().name(), done, writesWhileReading ? 0 : rows.size()));
         }
+    }
+
+    private void insertPart(
+            PreparedQuery insert, List<List<@Nullable AttributeValue>> part, @Nullable LoadedKeys loaded)
+            throws SQLException {
+        int width = plan.columns().size();
+        List<BatchResult> results = target.executeEach(
+                insert, part.stream().map(entry -> entry.subList(0, width)).toList());
+        if (loaded != null) {
+            loaded.add(results);
+        }
+        for (int row = 0; row < results.size(); row++) {
+            if (results.get(row) instanceof BatchResult.Failed failed
+                    && part.get(row).get(width) instanceof AttributeValue.NumberValue line) {
+                throw at(line.value().longValue(), SqlErrors.of(failed.failure()));
+            }
+        }
+    }
+
+    /** The caller's thread keeps reading, because its stream may belong to it. */
+    private void insertWhileReading(PreparedQuery insert, Batch first, CopyRows data, BeforeWriting step)
+            throws SQLException {
+        writesWhileReading = true;
+        insertAll(insert, first, null);
+        ExecutorService thread = Executors.newSingleThreadExecutor(
+                task -> new Thread(CurrentUser.bind(CurrentUser.get(), task), "partita-copy"));
+        WriteBehind.Writer<List<@Nullable AttributeValue>> writer = part -> execution.apply(() -> {
+            try {
+                insertPart(insert, part, null);
+                return () -> {};
+            } catch (SQLException failure) {
+                throw new FailedWrite(failure);
+            }
+        });
+        try (WriteBehind<List<@Nullable AttributeValue>> parts =
+                new WriteBehind<>(thread, Capabilities.WRITES_PER_SYNC, writer)) {
+            boolean unused = read(data, insert, Long.MAX_VALUE, entry -> parts.add(entry, bytes(entry)));
+            parts.flush();
+            step.prepare(false);
+        } catch (FailedWrite carried) {
+            throw carried.failure;
+        } finally {
+            thread.shutdown();
+        }
+    }
+
+    private static long bytes(List<@Nullable AttributeValue> entry) {
+        long bytes = 0;
+        for (AttributeValue value : entry) {
+            bytes += HeapSize.of(value);
+        }
+        return bytes;
     }
 
     private SQLException at(long line, SQLException failure) {

@@ -127,7 +127,7 @@ final class CopyInput extends InputStream {
             }
             default -> throw ClientSocket.violation("a message of type " + (int) message.type() + " came during COPY");
         }
-        // The rows wait in a temporary file until all are checked.
+        // The rows wait in a temporary file or in a draft.
         long most = Math.max(
                 execution.options().work().maxSpillBytes(), execution.options().maxIntermediateBytes());
         if (execution.spill(message.size()) > most) {

@@ -34,7 +34,7 @@ final class ChunkedWrites implements AutoCloseable {
     private static final int WORTH_A_WARNING = 1_000;
 
     /** The part of a statement's memory that the bytes of waiting rows may have. Their objects take several times as much. */
-    private static final int WAITING_SHARE = 8;
+    private static final int WAITING_SHARE = 4;
 
     private final ReadContext context;
     private final SqlTable table;

@@ -2,10 +2,14 @@ package io.partita.planner.execute.write;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.AttributeValue.MapValue;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import io.partita.planner.execute.query.RowCursor;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a query as items: each its only column, or its columns under names. What is MISSING is not in the item. */
@@ -13,6 +17,9 @@ public final class QueriedItems implements RowSource {
     private final RowCursor rows;
     private long count;
     private final List<String> attributes;
+
+    /** Of the rows without further attributes; null if the names make none. */
+    private final @Nullable ItemShape shape;
 
     /**
      * Items of rows.
@@ -23,6 +30,10 @@ public final class QueriedItems implements RowSource {
     public QueriedItems(RowCursor rows, List<String> attributes) {
         this.rows = rows;
         this.attributes = attributes;
+        this.shape = attributes.size() <= ItemShape.MAX_NAMES
+                        && Set.copyOf(attributes).size() == attributes.size()
+                ? new ItemShape(attributes)
+                : null;
     }
 
     @Override
@@ -38,6 +49,10 @@ public final class QueriedItems implements RowSource {
         Map<String, AttributeValue> item = new LinkedHashMap<>();
         if (rows.columns().size() > attributes.size() && rows.value(attributes.size()) instanceof MapValue others) {
             item.putAll(others.entries());
+        } else if (shape != null) {
+            @Nullable AttributeValue[] values = new AttributeValue[shape.size()];
+            Arrays.setAll(values, rows::value);
+            return AttributeValue.of(new ShapedItem(shape, values).attributes());
         }
         for (int i = 0; i < attributes.size(); i++) {
             AttributeValue value = rows.value(i);

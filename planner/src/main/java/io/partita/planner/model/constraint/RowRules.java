@@ -2,6 +2,8 @@ package io.partita.planner.model.constraint;
 
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.item.ItemShape;
+import io.partita.engine.api.item.ShapedItem;
 import io.partita.engine.api.packed.PackedBytes;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
 import io.partita.parser.syntax.Position;
@@ -64,6 +66,10 @@ public record RowRules(
         Item row = generate(given);
         if (packed.isEmpty() && rowIds == null) {
             return row;
+        } else if (packed.isEmpty()
+                && row instanceof ShapedItem shaped
+                && shaped.shape().size() < ItemShape.MAX_NAMES) {
+            return row.get(PackedKey.ROW_ID) == null ? shaped.with(PackedKey.ROW_ID, rowIds.get()) : row;
         }
         Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
         packed.forEach((attribute, key) ->

@@ -16,13 +16,29 @@ public record ForkName(String table, String draft, int number) {
     private static final Pattern DRAFT = Pattern.compile("[0-9a-f]{32}");
     private static final Pattern SUFFIX = Pattern.compile("\\$(" + DRAFT + ")\\.(0|[1-9]\\d{0,8})");
 
+    /** Each layer of a store asks for each row. Threads may race for a slot, because its content is immutable. */
+    private static final @Nullable Parsed[] RECENT = new Parsed[16];
+
+    private record Parsed(String name, @Nullable ForkName fork) {}
+
     /** Returns null for the name of any other table. */
     public static @Nullable ForkName parse(String name) {
         int end = name.indexOf('$');
-        Matcher suffix = end <= 0 ? null : SUFFIX.matcher(name).region(end, name.length());
-        return suffix != null && suffix.matches()
-                ? new ForkName(name.substring(0, end), suffix.group(1), Integer.parseInt(suffix.group(2)))
-                : null;
+        if (end <= 0) {
+            return null;
+        }
+        int slot = name.hashCode() & (RECENT.length - 1);
+        Parsed known = RECENT[slot];
+        if (known == null || !known.name.equals(name)) {
+            Matcher suffix = SUFFIX.matcher(name).region(end, name.length());
+            known = new Parsed(
+                    name,
+                    suffix.matches()
+                            ? new ForkName(name.substring(0, end), suffix.group(1), Integer.parseInt(suffix.group(2)))
+                            : null);
+            RECENT[slot] = known;
+        }
+        return known.fork;
     }
 
     public static boolean isFork(String name) {

@@ -24,6 +24,11 @@ final class EncodedItem implements Item {
     private final int values;
     private @Nullable Item decoded;
 
+    EncodedItem(byte[] bytes, Item decoded) {
+        this(bytes);
+        this.decoded = decoded;
+    }
+
     EncodedItem(byte[] bytes) {
         this.bytes = bytes;
         int at = bytes.length > 0 ? ItemEncoding.stampLength(bytes[0]) : 1;

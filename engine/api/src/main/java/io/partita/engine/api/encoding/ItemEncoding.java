@@ -69,6 +69,11 @@ public final class ItemEncoding {
         return new EncodedItem(bytes);
     }
 
+    /** The same item with its bytes, for a caller who is going to store it several times and read its attributes too. */
+    public static Item withBytes(Item item) {
+        return item instanceof EncodedItem ? item : new EncodedItem(encode(item), item);
+    }
+
     /** The bytes of an item with the time of the write that stores it. Without a time (0) they are those of {@link #encode}. */
     public static byte[] encode(Item item, long commitTime) {
         return commitTime == 0 ? encode(item) : encode(item, commitTime, generation(item));

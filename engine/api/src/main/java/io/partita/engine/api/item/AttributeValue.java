@@ -154,7 +154,8 @@ public sealed interface AttributeValue {
     /** A map from names to values; the order of the entries is kept but has no meaning. */
     record MapValue(Map<String, AttributeValue> entries) implements AttributeValue {
         public MapValue {
-            entries = Collections.unmodifiableMap(entries);
+            // A row keeps its shape on its way through a map, and that view is unmodifiable already.
+            entries = entries instanceof ShapedItem.AttributeView ? entries : Collections.unmodifiableMap(entries);
         }
 
         @Override

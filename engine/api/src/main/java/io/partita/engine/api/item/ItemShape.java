@@ -47,6 +47,9 @@ public final class ItemShape {
         }
     };
 
+    /** The last result of {@link #with}. */
+    private volatile @Nullable ItemShape extended;
+
     /** Bounds what names that were chosen to collide can cost. */
     public static final int MAX_NAMES = 512;
 
@@ -183,5 +186,16 @@ public final class ItemShape {
                 && beginnings[place] == beginning(bytes, from, length)
                 && ending(name, 0, length) == ending(bytes, from, length)
                 && (length <= 2 * Long.BYTES || Arrays.equals(name, 0, length, bytes, from, from + length));
+    }
+
+    /** This shape with a further name, which it must lack. */
+    ItemShape with(String name) {
+        ItemShape known = extended;
+        if (known == null || !known.name(size()).equals(name)) {
+            known = new ItemShape(
+                    Stream.concat(Stream.of(names), Stream.of(name)).toList());
+            extended = known;
+        }
+        return known;
     }
 }

@@ -2,6 +2,7 @@ package io.partita.engine.api.item;
 
 import java.util.AbstractMap;
 import java.util.AbstractSet;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -23,6 +24,14 @@ public final class ShapedItem implements Item {
 
     public ItemShape shape() {
         return shape;
+    }
+
+    /** The same item with another value of one attribute, or without it for null. The shape must have the name or room for it. */
+    public ShapedItem with(String name, @Nullable AttributeValue value) {
+        ItemShape wider = shape.placeOf(name) < 0 ? shape.with(name) : shape;
+        @Nullable AttributeValue[] changed = Arrays.copyOf(values, wider.size());
+        changed[wider.placeOf(name)] = value;
+        return new ShapedItem(wider, changed);
     }
 
     /** The array itself. */
@@ -88,6 +97,18 @@ public final class ShapedItem implements Item {
         @Override
         public @Nullable AttributeValue get(Object name) {
             return name instanceof String text ? ShapedItem.this.get(text) : null;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof AttributeView that && that.item().shape == shape
+                    ? Arrays.equals(values, that.item().values)
+                    : super.equals(other);
+        }
+
+        @Override
+        public int hashCode() {
+            return super.hashCode();
         }
 
         @Override

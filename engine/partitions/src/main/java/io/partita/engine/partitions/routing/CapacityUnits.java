@@ -49,8 +49,8 @@ public final class CapacityUnits {
         }
         List<IndexUnits> indexes = new ArrayList<>();
         for (Index index : table.indexes()) {
-            double ofIndex = before == null && after != null
-                    ? added(index, after)
+            double ofIndex = (before == null) != (after == null)
+                    ? ofEntry(index, before == null ? after : before)
                     : written(IndexDifference.of(index, current(before, index), current(after, index)));
             if (ofIndex > 0) {
                 indexes.add(new IndexUnits(index.name(), 0, ofIndex));
@@ -60,8 +60,8 @@ public final class CapacityUnits {
         return new Consumed(0, units, indexes);
     }
 
-    /** The entry of a new item is compared with none, so its key need not be encoded. */
-    private static double added(Index index, Item item) {
+    /** The entry of a new or deleted item is compared with none, so its key need not be encoded. */
+    private static double ofEntry(Index index, Item item) {
         return index.keyspace().hasPlaceFor(item) ? written(null, IndexEntry.project(index, item)) : 0;
     }
 

@@ -1,9 +1,11 @@
 package io.partita.planner.execute.write.constraint;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.gate.GuardItems;
 import io.partita.engine.api.gate.LinkIndexes;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
@@ -18,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the guards and links of a table for which the engine lets an index answer, so that writing them would store nothing. */
+/** Finds the guards and links of a table for which the engine lets an index answer, so that writing them would store nothing. That holds only in a draft, where no other client can drop the index. */
 final class IndexedPlaces {
     private final SqlTable table;
     private final Map<String, Integer> packedCounts;
@@ -49,14 +51,14 @@ final class IndexedPlaces {
         }
     }
 
-    /** Whether a write is one of such a guard. The engine may be storing links again, so those are always sent. */
+    /** Whether a write is one of such a guard or link. Stamps are always stored. */
     boolean isIdle(WriteRequest write) {
         if (keys.isEmpty() || !write.table().equals(Guards.of(table).table())) {
             return false;
         }
-        List<AttributeValue> parts =
-                UniqueIndexes.unpack(ItemId.of(Guards.KEY, write).key().partition());
-        return isIndexed(parts) && !foreignKeys.contains(parts.get(0));
+        PrimaryKey key = ItemId.of(Guards.KEY, write).key();
+        List<AttributeValue> parts = UniqueIndexes.unpack(key.partition());
+        return isIndexed(parts) && !(foreignKeys.contains(parts.get(0)) && GuardItems.NO_ROW.equals(key.sort()));
     }
 
     /** Whether an index answers for some values of a constraint. Null stands for none, which need no item. */

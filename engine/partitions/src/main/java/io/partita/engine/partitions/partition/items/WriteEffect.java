@@ -93,6 +93,6 @@ public final class WriteEffect {
             ItemValidation.checkIndexKeyTypes(table.definition(), after);
         }
         ItemValidation.checkUpdated(table.definition(), after);
-        return after;
+        return ItemEncoding.withBytes(after);
     }
 }

@@ -1,0 +1,43 @@
+package io.partita.session;
+
+import io.partita.engine.api.Capabilities;
+import io.partita.planner.PreparedQuery;
+import io.partita.planner.QueryEngine;
+import io.partita.planner.model.constraint.TableConstraint;
+import io.partita.planner.model.plan.Plan;
+import io.partita.planner.model.session.Execution;
+
+/** Says how many rows of a write fit one transaction, so that a larger write goes to a draft before it has filled one. */
+final class FittingRows {
+    /** A draft holds up the other writers of its table, so an estimate never takes one for fewer rows. */
+    static final int VERY_MANY = 10_000;
+
+    private FittingRows() {}
+
+    /**
+     * Returns 0 unless the statement writes each row that it finds, and can go to a draft.
+     *
+     * @param items the most that its transaction can have
+     */
+    static int of(QueryEngine engine, PreparedQuery query, Execution execution, int items) {
+        if (!(query.lastPlan() instanceof Plan.Writing writing)
+                || (writing.write().inserts() && !writing.write().failsOnDuplicates())
+                || !LocalTransaction.mayDraft(engine, query, execution)) {
+            return 0;
+        }
+        Capabilities store = engine.catalog().capabilities();
+        if (!execution.options().draftsDefinitions(store)
+                || store.awaitsForks()
+                || !writing.write().assigned().isEmpty()) {
+            return items;
+        }
+        // A row that comes or goes mostly has a guard or a link for each such constraint.
+        long ofRow = 1
+                + writing.write().table().rules().constraints().stream()
+                        .filter(each -> each instanceof TableConstraint.ForeignKey key
+                                ? key.isEnforced() && key.hasLinks()
+                                : each.id() != TableConstraint.NO_GUARDS)
+                        .count();
+        return (int) Math.max(Math.min(items, VERY_MANY), items / ofRow);
+    }
+}
