@@ -8,6 +8,7 @@ import io.partita.engine.storage.open.OrderedStores;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A store on the heap whose commits can be made to fail, before anything is written. */
@@ -17,6 +18,26 @@ public final class FaultyStore implements OrderedStore {
     private volatile int commitsBefore;
     private volatile Runnable afterFreeze = () -> {};
     private final Set<State> openStates = ConcurrentHashMap.newKeySet();
+
+    private volatile Consumer<Boolean> afterCommit = isSynced -> {};
+
+    /** Tells a listener of each commit whether it would survive a loss of power. */
+    public void afterEachCommit(Consumer<Boolean> listener) {
+        afterCommit = listener;
+    }
+
+    /** Returns a store with the same rows. */
+    public FaultyStore copy() {
+        WriteBatch batch = new WriteBatch();
+        try (Entries rows = range(new byte[0], new byte[0], false)) {
+            while (rows.next()) {
+                batch.put(rows.key(), rows.value());
+            }
+        }
+        FaultyStore copy = new FaultyStore();
+        copy.commit(batch);
+        return copy;
+    }
 
     /** Runs an action once, when the store is next frozen. */
     public void afterNextFreeze(Runnable action) {
@@ -87,12 +108,22 @@ public final class FaultyStore implements OrderedStore {
     }
 
     @Override
-    public synchronized void commit(WriteBatch batch) {
+    public void commitLazily(WriteBatch batch) {
+        commit(batch, false);
+    }
+
+    @Override
+    public void commit(WriteBatch batch) {
+        commit(batch, true);
+    }
+
+    private synchronized void commit(WriteBatch batch, boolean isSynced) {
         ErrorCode error = failure;
         if (error != null && commitsBefore-- <= 0) {
             throw new StoreException(error, "made to fail");
         }
         store.commit(batch);
+        afterCommit.accept(isSynced);
     }
 
     @Override

@@ -170,6 +170,23 @@ class DataDirectoryTest {
         assertThat(ids(url, "bids WHERE cents = 100")).hasSize(600);
     }
 
+    /** Its process was killed after the first step of the folding. The later draft has to finish that. */
+    @Test
+    void withACommitThatIsHalfFolded() throws Exception {
+        Released.unpack("forks.tgz", directory);
+        String url = "jdbc:partita:file:" + directory.resolve("forks") + "?edition=2";
+        String numbers =
+                "(SELECT n AS id FROM changed WHERE note IS NOT NULL UNION ALL SELECT n FROM created) AS numbers";
+        assertThat(ids(url, numbers)).containsExactlyInAnyOrder(3, 5, 12, 13, 16, 24);
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            connection.setAutoCommit(false);
+            statement.execute("CREATE INDEX later ON changed (g)");
+            connection.commit();
+        }
+        assertThat(ids(url, numbers)).containsExactlyInAnyOrder(3, 5, 12, 13, 16, 24);
+    }
+
     @Test
     void withAJobThatCanStillBeUndone() throws Exception {
         Released.unpack("jobs.tgz", directory);

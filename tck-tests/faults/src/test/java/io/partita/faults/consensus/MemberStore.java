@@ -4,7 +4,6 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.partitions.command.Command;
-import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.storage.OrderedStore;
@@ -82,14 +81,16 @@ final class MemberStore {
             index++;
             Command command = entry.command();
             answers.add(command == null ? null : stage(index * NUMBERS, command));
+            if (command != null && command.standsAlone()) {
+                replica.commit(index * NUMBERS + NUMBERS - 1, true);
+            }
         }
         replica.commit(index * NUMBERS + NUMBERS - 1, true);
         return answers;
     }
 
     private AnswerEncoding<Result> stage(long number, Command command) {
-        if (command instanceof MeasureRows) {
-            // It reads what is committed.
+        if (command.standsAlone()) {
             replica.commit(number - 1, true);
         }
         try {

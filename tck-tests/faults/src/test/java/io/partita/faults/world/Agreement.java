@@ -84,6 +84,7 @@ final class Agreement {
     private static boolean isMapAtRest(SimulatedSet set) {
         return set.replicas().stream()
                 .allMatch(replica -> replica.estimates().isEmpty()
+                        && replica.catalog().forks().drafts().isEmpty()
                         && replica.catalog().tables().stream().allMatch(Agreement::isAtRest));
     }
 
@@ -120,7 +121,9 @@ final class Agreement {
             try (OrderedStore.Entries entries = replica.store().range(rows.from(), rows.to(), false)) {
                 while (entries.next()) {
                     int source = SystemKeys.lastId(entries.key());
-                    if (replica.catalog().place(source) == null) {
+                    // An index that a fork has brought still refuses late changes of that fork.
+                    if (replica.catalog().place(source) == null
+                            && place.table().forkState().commitTime() == 0) {
                         throw new AssertionError("In set " + replica.replicaSetId() + " partition "
                                 + place.partition().id() + " remembers the partition " + source + ", which is gone");
                     }

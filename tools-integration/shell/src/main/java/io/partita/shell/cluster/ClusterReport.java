@@ -1,5 +1,6 @@
 package io.partita.shell.cluster;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.engine.partitions.catalog.Index;
@@ -190,7 +191,7 @@ record ClusterReport(ClusterKnowledge knowledge, Map<String, List<ReplicaStatus>
         for (Partition partition : partitions) {
             String leader = leader(partition.replicaSetId());
             lines.add(
-                    table,
+                    ForkName.tableOf(table),
                     index,
                     String.valueOf(partition.id()),
                     hashes(partition),
@@ -233,7 +234,7 @@ record ClusterReport(ClusterKnowledge knowledge, Map<String, List<ReplicaStatus>
 
     private Map<String, Object> document(Table table, String index, Partition partition) {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("table", table.name());
+        document.put("table", ForkName.tableOf(table.name()));
         document.put("index", index);
         document.put("partition", partition.id());
         document.put("hashes", hashes(partition));

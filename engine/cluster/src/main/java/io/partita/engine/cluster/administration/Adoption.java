@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Gives every replica set the copies of the tables whose partitions it hosts. Messages may arrive late, twice and in
  * any order, because a set takes only newer copies. So several nodes can do this at once, and each can stop at any
  * point. Safe for any number of threads.
+ *
+ * <p>A set forgets a copy only after it has taken the newer ones. A fork keeps writers from its source, so its successor has to be there first.
  */
 public final class Adoption {
     private static final int ATTEMPTS = 3;
@@ -43,6 +45,7 @@ public final class Adoption {
      */
     public void spread(Catalog before, Catalog after) {
         Map<Integer, List<Command>> commands = new LinkedHashMap<>();
+        Map<Integer, List<Command>> afterwards = new LinkedHashMap<>();
         Set<Integer> ids = new TreeSet<>();
         before.tables().forEach(table -> ids.add(table.id()));
         after.tables().forEach(table -> ids.add(table.id()));
@@ -51,12 +54,15 @@ public final class Adoption {
             Table now = after.table(id);
             if (old == null || now == null || old.version() != now.version()) {
                 for (int replicaSetId : concerned(old, now)) {
-                    commands.computeIfAbsent(replicaSetId, any -> new ArrayList<>())
-                            .add(command(id, now, after, replicaSetId));
+                    Command command = command(id, now, after, replicaSetId);
+                    (command instanceof ForgetTable ? afterwards : commands)
+                            .computeIfAbsent(replicaSetId, any -> new ArrayList<>())
+                            .add(command);
                 }
             }
         }
         sendAll(commands);
+        sendAll(afterwards);
     }
 
     /** The same for one table, which the sets may have already. */
@@ -160,14 +166,16 @@ public final class Adoption {
                 commands.add(new AdoptTable(table));
             }
         }
+        List<Command> afterwards = new ArrayList<>();
         for (Map.Entry<Integer, Long> copy : copies.versions().entrySet()) {
             Table table = catalog.table(copy.getKey());
             boolean unknown = table == null || !table.allReplicaSetIds().contains(replicaSetId);
             if (unknown && copy.getValue() <= catalog.version()) {
-                commands.add(new ForgetTable(copy.getKey(), catalog.version()));
+                afterwards.add(new ForgetTable(copy.getKey(), catalog.version()));
             }
         }
         await(replicaSetId, commands, commands.isEmpty() ? List.of() : propose(replicaSetId, commands));
-        return !commands.isEmpty();
+        await(replicaSetId, afterwards, afterwards.isEmpty() ? List.of() : propose(replicaSetId, afterwards));
+        return !commands.isEmpty() || !afterwards.isEmpty();
     }
 }

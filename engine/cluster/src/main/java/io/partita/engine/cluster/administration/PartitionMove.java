@@ -36,7 +36,7 @@ final class PartitionMove implements Worker {
                 metadata.change(new AdvanceMove(work.partition(), relocation.version(), MoveStep.ABANDON));
             }
             return TaskProgress.Finished.FINISHED;
-        } else if (relocation == null && metadata.catalog().forks().isPinned(place.table())) {
+        } else if (relocation == null && metadata.catalog().forks().forbidMoves(place.table())) {
             return new TaskProgress.Waiting("a transaction is changing the table");
         } else if (relocation == null) {
             metadata.change(new MovePartition(work.partition(), work.from(), work.to()));

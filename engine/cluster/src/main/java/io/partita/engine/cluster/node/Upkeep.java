@@ -76,7 +76,7 @@ final class Upkeep {
     private static boolean leadsDrafts(List<Replica> replicas) {
         return replicas.stream()
                 .anyMatch(replica -> replica.replicaSetId() == ClusterState.METADATA_SET_ID
-                        && !replica.catalog().forks().drafts().isEmpty());
+                        && DraftRecovery.concerns(replica.catalog()));
     }
 
     private boolean hasChanged(Replica replica) {

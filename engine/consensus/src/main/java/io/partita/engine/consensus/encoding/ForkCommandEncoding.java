@@ -10,6 +10,7 @@ import io.partita.engine.partitions.command.CatalogCommand.ForkCommand;
 import io.partita.engine.partitions.command.CatalogCommand.ForkTable;
 import io.partita.engine.partitions.command.CatalogCommand.MergeFork;
 import io.partita.engine.partitions.command.CatalogCommand.PublishForks;
+import io.partita.engine.partitions.command.CatalogCommand.ReopenTables;
 import io.partita.engine.partitions.command.encoding.Envelope;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,7 @@ final class ForkCommandEncoding {
     private static final int CLOSE_TABLES = 4;
     private static final int PUBLISH_FORKS = 5;
     private static final int END_DRAFT = 6;
+    private static final int REOPEN_TABLES = 7;
     private static final int ROOM = 256;
 
     private ForkCommandEncoding() {}
@@ -45,6 +47,10 @@ final class ForkCommandEncoding {
                 writer.writeString(Objects.requireNonNullElse(table.fork(), ""));
                 writer.writeString(table.name());
             }
+            return writer;
+        } else if (command instanceof ReopenTables reopen) {
+            ByteWriter writer = begin(REOPEN_TABLES, reopen.draft());
+            writer.writeSigned(reopen.closedAt());
             return writer;
         } else if (command instanceof PublishForks publish) {
             ByteWriter writer = begin(PUBLISH_FORKS, publish.draft());
@@ -73,6 +79,7 @@ final class ForkCommandEncoding {
                         reader.readList(each -> new Publication.Replacement(
                                 name(each), each.readSignedLong(), name(each), each.readString()))));
             case PUBLISH_FORKS -> new PublishForks(reader.readString(), reader.readSignedLong());
+            case REOPEN_TABLES -> new ReopenTables(reader.readString(), reader.readSignedLong());
             case END_DRAFT -> new EndDraft(reader.readString());
             default -> throw reader.corrupt("no step of a draft is of the kind " + step);
         };

@@ -45,7 +45,7 @@ final class Descriptions {
         } else if (object instanceof Table table) {
             return "Table[id=" + table.id() + ", version=" + table.version() + ", created=" + table.created()
                     + ", definition=" + of(table.definition()) + ", partitions=" + of(table.partitions()) + ", indexes="
-                    + of(table.indexes()) + "]";
+                    + of(table.indexes()) + (table.draft().isEmpty() ? "" : ", forkState=" + table.forkState()) + "]";
         } else if (object instanceof StoreException e) {
             return "StoreException[" + e.code() + ", message=" + of(e.getMessage()) + ", item=" + of(e.item()) + "]";
         } else if (object instanceof Item item) {

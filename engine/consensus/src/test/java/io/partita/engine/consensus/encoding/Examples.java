@@ -1,6 +1,8 @@
 package io.partita.engine.consensus.encoding;
 
 import io.partita.engine.api.contract.Samples;
+import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
@@ -22,6 +24,7 @@ import io.partita.engine.api.table.TableSchema;
 import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.ForkChanges;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
@@ -71,6 +74,7 @@ import io.partita.engine.partitions.command.TransactionCommand.WriteClaimed;
 import io.partita.engine.partitions.command.TransactionCommand.WriteTogether;
 import io.partita.engine.partitions.command.TransactionId;
 import io.partita.engine.partitions.command.UpkeepCommand;
+import io.partita.engine.partitions.command.WriteRun;
 import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.KeyRange;
@@ -113,6 +117,8 @@ final class Examples {
     private static final RepeatableRequest REQUEST =
             new RepeatableRequest("token", new byte[] {1, 2, 3}, 1_700_000_000_000L);
 
+    private static final String DRAFT = "0123456789abcdef".repeat(2);
+    private static final String FORK = new ForkName("table", DRAFT, 1).text();
     private static final long TIME = 1_700_000_000_000_000L;
     private static final Instant CREATED = Instant.parse("2026-01-02T03:04:05.678901234Z");
 
@@ -155,6 +161,23 @@ final class Examples {
                 new ItemCommand.MergeItem(KEY, null, new Origin(1, "us")),
                 new CatalogCommand.AdoptTable(table()),
                 new CatalogCommand.ForgetTable(7, 1_000),
+                new CatalogCommand.ForkTable("table", FORK),
+                new CatalogCommand.MergeFork(FORK, FORK + "0"),
+                new CatalogCommand.EndMerge(FORK, FORK + "0"),
+                new CatalogCommand.CloseTables(new Publication(
+                        DRAFT,
+                        List.of(
+                                new Publication.Replacement("table", 7, FORK, "renamed"),
+                                new Publication.Replacement(null, 0, FORK + "0", "created"),
+                                new Publication.Replacement("dropped", Long.MAX_VALUE, null, "dropped")))),
+                new CatalogCommand.PublishForks(DRAFT, TIME),
+                new CatalogCommand.EndDraft(DRAFT),
+                new CatalogCommand.ReopenTables(DRAFT, 1_000),
+                new UpkeepCommand.FoldLayers(7, 1_000, true),
+                new WriteRun(WRITES, false),
+                new CatalogCommand.AdoptTable(closed().table(FORK)),
+                new CatalogCommand.AdoptTable(
+                        new ForkChanges(closed()).published(DRAFT, TIME).table("renamed")),
                 new CatalogCommand.MovePartition(9, 2, 3),
                 new CatalogCommand.AdvanceMove(9, 1L << 33, CatalogCommand.MoveStep.FREEZE),
                 new CatalogCommand.AdvanceMove(9, 3, CatalogCommand.MoveStep.THAW),
@@ -278,6 +301,7 @@ final class Examples {
             answers.add(new AnswerEncoding.Given<>(new Result.Vote(state, TIME, true)));
         }
         answers.add(new AnswerEncoding.Given<>(new Result.Remains(true, false)));
+        answers.add(new AnswerEncoding.Given<>(new Result.Folded(300, true, TIME)));
         return answers;
     }
 
@@ -329,6 +353,15 @@ final class Examples {
     private static Table table() {
         Catalog catalog = Catalog.EMPTY.withTable(definition(), CREATED, 2, new Placement(List.of(3, 1)));
         return Objects.requireNonNull(catalog.table("table"));
+    }
+
+    /** A table and its fork that wait for a verdict. */
+    private static Catalog closed() {
+        Catalog plain =
+                Catalog.EMPTY.withTable(TableDefinition.of("table", Samples.PK), CREATED, 1, Placement.EMBEDDED);
+        Catalog forked = new ForkChanges(plain).forked(plain.table("table"), FORK);
+        return new ForkChanges(forked)
+                .closed(DRAFT, Map.of(forked.table("table"), "table", forked.table(FORK), "renamed"));
     }
 
     private static TableDefinition recorded() {

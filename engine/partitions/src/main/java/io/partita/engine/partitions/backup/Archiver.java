@@ -79,9 +79,15 @@ final class Archiver {
         followWithDefinitions();
         ArchiveFiles archive = records.checkedFiles();
         Map<String, History> known = records.histories();
-        Catalog catalog = context.catalog().visible();
-        List<Table> tables = withHistory(catalog);
-        long time = histories.close(tables);
+        Catalog catalog;
+        List<Table> tables;
+        long time;
+        // An inventory must not give the rows of a commit the names that their tables had before it.
+        do {
+            catalog = context.catalog().visible();
+            tables = withHistory(catalog);
+            time = histories.close(tables);
+        } while (!tables.stream().allMatch(this::hasItsName));
         Map<Journal, List<Histories.Held>> backlogs = tables.isEmpty() ? Map.of() : histories.backlogs();
         backlogBytes = bytes(backlogs);
         Map<Integer, SegmentChain> chains = new HashMap<>();
@@ -111,6 +117,11 @@ final class Archiver {
             new Inventory(time, entries).write(archive, context.host().random());
             listed = entries;
         }
+    }
+
+    private boolean hasItsName(Table table) {
+        Table now = context.engine().catalog().catalog().table(table.id());
+        return now != null && now.name().equals(table.name());
     }
 
     /** Does a round that writes an inventory also if this process has written the same before, unless the archive is not that of the database. */

@@ -114,17 +114,31 @@ public final class BackedUpStore extends ReadThroughStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         checkName(update.table());
+        if (changesSchema(update)) {
+            beforeChange(engine.catalog().catalog().table(update.table()));
+        }
         TableDescription changed = super.updateTable(update);
         Table table = engine.catalog().catalog().table(changed.name());
-        if (table != null
-                && table.journal() != null
-                && (update instanceof TableUpdate.Alter
-                        || update instanceof TableUpdate.Redefine
-                        || update instanceof TableUpdate.AddIndex
-                        || update instanceof TableUpdate.DropIndex)) {
+        if (table != null && table.journal() != null && changesSchema(update)) {
             service().afterChange(table);
         }
         return changed;
+    }
+
+    private static boolean changesSchema(TableUpdate update) {
+        return update instanceof TableUpdate.Alter
+                || update instanceof TableUpdate.Redefine
+                || update instanceof TableUpdate.AddIndex
+                || update instanceof TableUpdate.DropIndex;
+    }
+
+    private void beforeChange(@Nullable Table table) {
+        if (table != null
+                && table.journal() != null
+                && table.forkState().commitTime() != 0
+                && !table.forkState().isClosed()) {
+            service().beforeChange(table);
+        }
     }
 
     @Override
@@ -148,6 +162,7 @@ public final class BackedUpStore extends ReadThroughStore {
     public Consumed commit(TransactWriteRequest request) {
         if (request.publication() != null) {
             Catalog catalog = engine.catalog().refreshed();
+            request.publication().names().map(catalog::table).forEach(this::beforeChange);
             request.publication().tables().stream()
                     .filter(each -> each.fork() == null)
                     .map(each -> catalog.table(each.name()))

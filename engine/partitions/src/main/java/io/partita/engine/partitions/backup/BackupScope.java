@@ -44,7 +44,12 @@ final class BackupScope {
 
     /** A journal matters only while a table bears its mark, and no backup is taken then. */
     List<Table> all() {
-        return context.engine().catalog().decided(name -> true).visible().tables().stream()
+        Catalog catalog = context.engine().catalog().decided(name -> true);
+        if (!catalog.forks().closedNames().isEmpty()) {
+            // Its other writes may be there already, while its new tables are not.
+            throw new StoreException(ErrorCode.UNAVAILABLE, "A transaction is being committed; try the backup again");
+        }
+        return catalog.visible().tables().stream()
                 .filter(each -> !SystemTable.isPassing(each.name()) && !isJournal(each))
                 .toList();
     }

@@ -221,6 +221,11 @@ final class BackupService implements Backups, Archive {
         context.attempt("archiving the schema of table " + table.name(), () -> histories.catchUp(table));
     }
 
+    /** Archives the last commit of a draft while the table still has the schema of that commit. */
+    void beforeChange(Table table) {
+        context.attempt("archiving the schema of table " + table.name(), () -> histories.catchUpWithDraft(table));
+    }
+
     /** Makes the backup that outlives a table with point-in-time recovery. */
     void beforeDrop(Table table) {
         forLastBackup(table, () -> {

@@ -105,6 +105,9 @@ final class Histories {
             Table current = context.catalog().table(table.id());
             if (current == null || !history.journal().equals(current.journal())) {
                 return history;
+            } else if (current.forkState().commitTime() > cut.time()) {
+                // The cut has the rows from before that commit, and they need the former schema.
+                return copy(current);
             }
             SegmentWriter writer = SegmentWriter.ofBase(
                     archive, history.folder(), cut.time(), context.host().random());
@@ -112,6 +115,13 @@ final class Histories {
             return records.change(history.journal(), now -> now.with(base, current));
         } finally {
             context.store().release(cut.snapshot());
+        }
+    }
+
+    /** Archives the changes of a table if its history lacks the last commit of a draft. */
+    void catchUpWithDraft(Table table) {
+        if (table.forkState().commitTime() > records.history(journal(table)).complete()) {
+            History unused = catchUp(table);
         }
     }
 

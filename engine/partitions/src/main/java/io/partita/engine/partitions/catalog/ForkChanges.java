@@ -79,9 +79,7 @@ public record ForkChanges(Catalog catalog) {
 
     /** With the closed forks of a draft in the place of its closed tables. */
     public Catalog published(String draft, long commitTime) {
-        List<Table> closed = catalog.forks().of(draft).stream()
-                .filter(table -> table.forkState().isClosed())
-                .toList();
+        List<Table> closed = catalog.forks().closed(draft);
         List<Table> origins = new ArrayList<>();
         List<Table> successors = new ArrayList<>();
         for (Table fork : closed.stream().filter(Table::isFork).toList()) {

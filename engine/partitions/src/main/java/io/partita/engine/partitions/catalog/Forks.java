@@ -72,6 +72,16 @@ public final class Forks {
         return Collections.unmodifiableList(byDraft.getOrDefault(draft, List.of()));
     }
 
+    /** The tables and forks that wait for the verdict of a draft. */
+    public List<Table> closed(String draft) {
+        return of(draft).stream().filter(table -> table.forkState().isClosed()).toList();
+    }
+
+    /** A version that is higher for each closing of a draft's tables, and 0 while they are open. */
+    public long closedAt(String draft) {
+        return closed(draft).stream().mapToLong(Table::version).min().orElse(0);
+    }
+
     /** Whether the commit of a draft has begun. */
     public boolean isCommitting(String draft) {
         return of(draft).stream()
@@ -97,6 +107,12 @@ public final class Forks {
         return isOfKeyspace ? stacks.get(Keyspace.idOf(storageKey)) : null;
     }
 
+    /** Whether a key belongs to a table that waits for a verdict. */
+    public boolean isClosed(byte[] storageKey) {
+        Stack stack = stackOf(storageKey);
+        return stack != null && stack.isClosed;
+    }
+
     /** Whether the sizes of a key's partition say how many entries a reader finds there. */
     public boolean isCounted(byte[] storageKey) {
         Stack stack = stackOf(storageKey);
@@ -114,6 +130,11 @@ public final class Forks {
         return isFrozen(table)
                 || table.forkState().isFolding()
                 || !table.forkState().layers().isEmpty();
+    }
+
+    /** Whether the partitions of a table stay in their replica sets. Only a set that has a fork knows that its source is frozen. */
+    public boolean forbidMoves(Table table) {
+        return isPinned(table) || table.forkState().source() != 0;
     }
 
     /** Whether sweeps leave a table alone. */

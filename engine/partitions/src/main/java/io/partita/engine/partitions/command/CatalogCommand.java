@@ -160,6 +160,9 @@ public sealed interface CatalogCommand extends Command {
     /** Checks all that could refuse a publication, and closes its tables and names until the verdict. */
     record CloseTables(Publication publication) implements ForkCommand {}
 
+    /** Undoes the closing after a refused commit, unless the tables have been closed again since that version. */
+    record ReopenTables(String draft, long closedAt) implements ForkCommand {}
+
     /** Puts the closed forks of a committed draft in the place of its closed tables. */
     record PublishForks(String draft, long commitTime) implements ForkCommand {}
 

@@ -99,6 +99,7 @@ public final class EmbeddedStore implements CatalogChanges {
     private final CapacityService capacity;
     private final BackgroundLoop metering;
     private final BackgroundLoop drafts;
+    private final DraftRecovery abandoned;
 
     /** Until then, even a store that is read-only changes the catalog of its working copy. */
     private volatile boolean isOpen;
@@ -157,7 +158,7 @@ public final class EmbeddedStore implements CatalogChanges {
                 new CapacityContext(
                         options.capacity(), published, tables, this, id -> set, clock, nanoTime, chance, List::of),
                 () -> metering.wakeAfter(TENDING));
-        DraftRecovery abandoned =
+        this.abandoned =
                 new DraftRecovery(new OwnCatalog(replica), this, id -> isOpen ? set : unhindered, clock, nanoTime);
         this.drafts = new BackgroundLoop(background, () -> readOnly ? null : abandoned.step(), failure -> TENDING);
         try {
@@ -355,7 +356,9 @@ public final class EmbeddedStore implements CatalogChanges {
 
     @Override
     public void make(CatalogCommand change) {
-        if (change.needsOrderedKeys()) {
+        if (change instanceof CatalogCommand.CloseTables close) {
+            abandoned.checkAlive(close.publication().draft());
+        } else if (change.needsOrderedKeys()) {
             ordered.raiseFormat(OrderedStore.Format.ORDERED_KEYS);
         } else if (change instanceof CatalogCommand.AlterTable alter
                 && alter.definition().settings().conversions().generation() > 0) {
@@ -391,8 +394,14 @@ public final class EmbeddedStore implements CatalogChanges {
         }
     }
 
+    @Override
+    public void abandon(String draft) {
+        abandoned.abandon(draft);
+        drafts.wakeAfter(DraftRecovery.PAUSE);
+    }
+
     private void watchDrafts() {
-        if (isOpen && !replica.catalog().forks().drafts().isEmpty()) {
+        if (isOpen && DraftRecovery.concerns(replica.catalog())) {
             drafts.wakeAfter(DraftRecovery.PAUSE);
         }
     }

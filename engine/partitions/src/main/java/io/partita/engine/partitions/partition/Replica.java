@@ -130,9 +130,9 @@ public final class Replica implements StateMachine {
     private Replica(
             OrderedStore stored, int replicaSetId, Catalog committed, long maxCollectionBytes, boolean isAlone) {
         this.catalog = new StagedCatalog(replicaSetId, committed);
-        this.store = new LayeredStore(stored, catalog);
+        this.store = new LayeredStore(stored, catalog, false);
         this.replicaSetId = replicaSetId;
-        this.writes = new StagedWrites(store);
+        this.writes = new StagedWrites(new LayeredStore(stored, catalog, true));
 
         this.cluster = new StagedCluster(ClusterStateEncoding.read(store));
         this.statistics = Statistics.read(store);

@@ -30,6 +30,9 @@ public interface CatalogChanges {
     /** Returns when every replica set with a partition of the table has this version or a later one, whichever process has made it. */
     default void awaitAdopted(Table table) {}
 
+    /** Notes that a client is ending its draft. If that fails, the engine has to end a draft that has no lease. */
+    default void abandon(String draft) {}
+
     /** The replica sets for the partitions of a new table or index. */
     Placement placement();
 

@@ -4,7 +4,9 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.expression.Condition;
+import io.partita.engine.api.expression.Operand;
 import io.partita.engine.api.expression.Path;
+import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.expression.Update;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
@@ -15,17 +17,22 @@ import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +44,12 @@ final class DraftRecords {
     private static final String ID = "id";
     private static final String HEARTBEAT = "heartbeat";
     private static final String COMMITTED = "committed";
+
+    /** The last closing of the tables that is being undone, or has been. No verdict passes while the item has it. */
+    private static final String REOPENED = "reopened";
+
+    private static final Condition NOT_REOPENED = new Condition.NotExists(Path.of(REOPENED));
     private static final Condition UNDECIDED = new Condition.NotExists(Path.of(COMMITTED));
-    private static final WriteOptions IF_OPEN =
-            WriteOptions.onlyIf(new Condition.And(List.of(new Condition.Exists(Path.of(ID)), UNDECIDED)));
 
     private final Tables tables;
     private final ReplicaSets sets;
@@ -51,8 +61,9 @@ final class DraftRecords {
      *
      * @param heartbeat null if it needs no lease
      * @param commitTime 0 unless it is committed
+     * @param reopened the closing that bars its verdict, or 0
      */
-    record State(@Nullable AttributeValue heartbeat, long commitTime) {}
+    record State(@Nullable AttributeValue heartbeat, long commitTime, long reopened) {}
 
     DraftRecords(Tables withHidden, ReplicaSets sets, CatalogChanges changes) {
         this.tables = withHidden;
@@ -106,7 +117,12 @@ final class DraftRecords {
                         .orElse(null);
         return item == null
                 ? null
-                : new State(item.get(HEARTBEAT), item.get(COMMITTED) == null ? 0 : ItemEncoding.commitTime(item));
+                : new State(
+                        item.get(HEARTBEAT),
+                        item.get(COMMITTED) == null ? 0 : ItemEncoding.commitTime(item),
+                        item.get(REOPENED) instanceof AttributeValue.NumberValue closing
+                                ? closing.value().longValueExact()
+                                : 0);
     }
 
     private byte[] storageKey(String draft) {
@@ -118,6 +134,31 @@ final class DraftRecords {
                 tables.table(TABLE).partitions().owner(storageKey(draft)).replicaSetId());
     }
 
+    boolean isOpen(String draft) {
+        State state = find(draft);
+        return state != null && state.commitTime() == 0;
+    }
+
+    /** Keeps all attempts at a commit from their verdict. Returns false unless the tables of that closing may now be opened. */
+    boolean barVerdict(String draft, long closedAt) {
+        return tryWrite(update(
+                draft,
+                new Update.SetTo(Path.of(REOPENED), new Update.Constant(AttributeValue.of(closedAt))),
+                notReopenedSince(closedAt + 1)));
+    }
+
+    /** Lifts the bar of an earlier closing. */
+    void allowVerdict(String draft, long closedAt) {
+        boolean unused = tryWrite(update(draft, new Update.Remove(Path.of(REOPENED)), notReopenedSince(closedAt)));
+    }
+
+    private static Condition notReopenedSince(long closedAt) {
+        return new Condition.Or(List.of(
+                NOT_REOPENED,
+                new Condition.Comparison(
+                        Condition.Comparator.LESS, Path.of(REOPENED), Operand.of(AttributeValue.of(closedAt)))));
+    }
+
     /** Returns false unless the draft is open. */
     boolean renew(String draft) {
         return exist() && tryWrite(update(draft, new Update.Add(Path.of(HEARTBEAT), AttributeValue.of(1))));
@@ -125,19 +166,54 @@ final class DraftRecords {
 
     /** Makes the verdict of a draft come after a time. */
     void commitAfter(String draft, long time) {
-        Result unused = setOf(draft)
-                .propose(List.of(new TransactionCommand.CloseTime(time)))
-                .get(0)
-                .get();
+        tables.following(() -> {
+            ReplicaSet set = setOf(draft);
+            Result closed = set.propose(List.of(new TransactionCommand.CloseTime(time)))
+                    .get(0)
+                    .get();
+            // This fails if the item has left that replica set. A later move takes the time along.
+            Item unused = set.get(storageKey(draft), true);
+            return closed;
+        });
     }
 
-    /** The write that commits a draft. */
+    /** The drafts that have an item, up to a page of each partition. */
+    Set<String> all() {
+        return !exist()
+                ? Set.of()
+                : tables.following(() -> {
+                    Table table = tables.table(TABLE);
+                    Set<String> drafts = new TreeSet<>();
+                    for (Partition partition : table.partitions().partitions()) {
+                        PageRequest page = new PageRequest(
+                                table.items(),
+                                table.items().range(partition.range()),
+                                false,
+                                new PageRequest.Evaluation(null, Projection.ALL, false, null),
+                                new PageRequest.Bounds(Integer.MAX_VALUE, PageRequest.Bounds.PAGE_BYTES));
+                        sets.set(partition.replicaSetId())
+                                .read(page, true)
+                                .items()
+                                .forEach(item -> drafts.add(((AttributeValue.StringValue) item.get(ID)).value()));
+                    }
+                    return drafts;
+                });
+    }
+
+    /** The write that commits a draft. It is the same for each attempt, as their token requires. */
     static WriteRequest verdict(String draft) {
-        return update(draft, new Update.SetTo(Path.of(COMMITTED), new Update.Constant(AttributeValue.of(true))));
+        return update(
+                draft,
+                new Update.SetTo(Path.of(COMMITTED), new Update.Constant(AttributeValue.of(true))),
+                NOT_REOPENED);
     }
 
-    private static WriteRequest update(String draft, Update.Action action) {
-        return new WriteRequest.UpdateItem(TABLE, key(draft), new Update(List.of(action)), IF_OPEN);
+    private static WriteRequest update(String draft, Update.Action action, Condition... further) {
+        List<Condition> ifOpen = Stream.concat(
+                        Stream.of(new Condition.Exists(Path.of(ID)), UNDECIDED), Stream.of(further))
+                .toList();
+        return new WriteRequest.UpdateItem(
+                TABLE, key(draft), new Update(List.of(action)), WriteOptions.onlyIf(new Condition.And(ifOpen)));
     }
 
     /** Returns false if the draft is committed. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.DraftRequest;
@@ -71,7 +72,10 @@ final class Drafts {
             }
             case FORK -> fork(Objects.requireNonNull(request.source()), Objects.requireNonNull(request.fork()));
             case MERGE -> merge(Objects.requireNonNull(request.source()), Objects.requireNonNull(request.fork()));
-            case END -> end(draft, true);
+            case END -> {
+                changes.abandon(draft);
+                yield end(draft, true);
+            }
         };
     }
 
@@ -92,6 +96,9 @@ final class Drafts {
                 return WAITING;
             }
         }
+        // An earlier attempt may have made the fork. This fails until all replica sets have it, and so refuse writes of
+        // the source.
+        tables.following(() -> catchUp(tables.table(fork)));
         drain(source);
         return DraftAnswer.DONE;
     }
@@ -100,10 +107,40 @@ final class Drafts {
     void drain(String name) {
         tables.following(() -> {
             Table table = tables.table(name);
-            table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
-            new IndexCatchUp(tables, sets).catchUp(table);
-            return table;
+            endTransactions(table);
+            return catchUp(table);
         });
+    }
+
+    void endTransactions(Table table) {
+        table.sets().forEach(id -> sets.set(id).endTransactions(table.id()));
+    }
+
+    private Table catchUp(Table table) {
+        new IndexCatchUp(tables, sets).catchUp(table);
+        return table;
+    }
+
+    /** Returns when the last commit is folded into a table. */
+    void finishFolding(String name) {
+        for (Table table = catalog.refreshed().table(name);
+                table != null && !table.isFork() && table.forkState().isFolding();
+                table = catalog.refreshed().table(name)) {
+            CallLimit.current().check();
+            DraftAnswer unused = end(table.draft(), true);
+        }
+    }
+
+    /** Comes before a stream begins or ends, so that it has all records of a commit or none. */
+    void beforeSwitchOfStream(String name) {
+        try {
+            finishFolding(name);
+        } catch (StoreException failure) {
+            // Dropping the table may be the only way to make room.
+            if (failure.code() != ErrorCode.STORAGE_FULL) {
+                throw failure;
+            }
+        }
     }
 
     private DraftAnswer merge(String source, String fork) {
@@ -159,8 +196,7 @@ final class Drafts {
     }
 
     void publish(String draft, long commitTime) {
-        if (catalog.refreshed().forks().of(draft).stream()
-                .anyMatch(table -> table.forkState().isClosed())) {
+        if (!catalog.refreshed().forks().closed(draft).isEmpty()) {
             changes.make(new CatalogCommand.PublishForks(draft, commitTime));
         }
     }

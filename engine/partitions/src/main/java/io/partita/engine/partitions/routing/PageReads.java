@@ -57,7 +57,7 @@ final class PageReads {
         Snapshot snapshot = request.options().snapshot();
         // One replica has all of a page of a table or local index, and reads it from one state.
         if (!Snapshot.OF_REQUEST.equals(snapshot)
-                || !ReadTarget.of(tables.table(request.table()), request.index())
+                || !tables.following(() -> ReadTarget.of(tables.table(request.table()), request.index()))
                         .isGlobalIndex()) {
             return snapshots.read(snapshot, sets -> queryOnce(request, sets));
         }

@@ -1,7 +1,6 @@
 package io.partita.engine.partitions.routing;
 
 import io.partita.engine.api.CallLimit;
-import io.partita.engine.api.draft.DraftAnswer;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.error.ErrorCode;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Commits writes together with the publication of forks. The tables are closed from before the verdict until they have their new rows, so no
- * reader sees a part of the commit. After a failure they stay closed until the client commits again or ends its draft.
+ * reader sees a part of the commit. A refusal opens them again. After an unknown outcome they stay closed until the client commits again or the draft ends.
  *
  * @param writes finds hidden tables too
  */
@@ -36,11 +35,17 @@ record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch wat
         Drafts.requireLevel(drafts.catalog);
         check(request, publication);
         String draft = publication.draft();
-        DraftRecords.State state = drafts.records.find(draft);
-        if (state != null && state.commitTime() == 0) {
-            close(publication);
+        TransactWriteResponse response;
+        try {
+            closeIfOpen(publication);
+            response = decide(request, draft);
+        } catch (StoreException failure) {
+            if (failure.code().outcome() != ErrorCode.Outcome.UNKNOWN
+                    && failure.code() != ErrorCode.TRANSACTION_IN_PROGRESS) {
+                reopen(draft);
+            }
+            throw failure;
         }
-        TransactWriteResponse response = decide(request, draft);
         try {
             CallLimit.none().apply(() -> drafts.end(draft, false));
             request.writes().stream()
@@ -69,45 +74,77 @@ record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch wat
         }
     }
 
-    private void close(Publication publication) {
-        if (!drafts.catalog.refreshed().forks().isCommitting(publication.draft())) {
+    /** Readers need not wait for a client that pauses or dies after a refusal. */
+    private void reopen(String draft) {
+        long closedAt = drafts.catalog.catalog().forks().closedAt(draft);
+        try {
+            if (closedAt != 0 && drafts.records.barVerdict(draft, closedAt)) {
+                drafts.changes.make(new CatalogCommand.ReopenTables(draft, closedAt));
+            }
+        } catch (StoreException delayed) {
+            // The end of the draft opens the tables too.
+        }
+    }
+
+    private void closeIfOpen(Publication publication) {
+        DraftRecords.State state = drafts.records.find(publication.draft());
+        try {
+            if (state != null && state.commitTime() == 0) {
+                close(publication, state.reopened());
+            }
+        } catch (StoreException failure) {
+            // An earlier attempt may have committed meanwhile, and then the token has the answer.
+            if (drafts.records.isOpen(publication.draft())) {
+                throw failure;
+            }
+        }
+    }
+
+    private void close(Publication publication, long reopened) {
+        String draft = publication.draft();
+        if (reopened != 0 && drafts.catalog.refreshed().forks().closedAt(draft) == reopened) {
+            drafts.changes.make(new CatalogCommand.ReopenTables(draft, reopened));
+        }
+        if (!drafts.catalog.refreshed().forks().isCommitting(draft)) {
             publication.tables().stream()
                     .filter(table -> table.fork() == null)
-                    .forEach(table -> finishEarlier(table.name()));
+                    .forEach(table -> drafts.finishFolding(table.name()));
             publication.tables().stream()
                     .map(Publication.Replacement::fork)
                     .filter(Objects::nonNull)
                     .forEach(drafts::drain);
             drafts.changes.make(new CatalogCommand.CloseTables(publication));
         }
+        long closedAt = drafts.catalog.catalog().forks().closedAt(draft);
+        long time = drafts.tables.following(() -> settle(draft));
         if (!isAlone) {
             // A node that knows of closed tables asks for the catalog until they are open again.
             watch.publish();
-            drafts.records.commitAfter(
-                    publication.draft(), drafts.tables.following(() -> latestTime(publication.draft())));
+            drafts.records.commitAfter(draft, time);
+        }
+        if (reopened != 0) {
+            drafts.records.allowVerdict(draft, closedAt);
         }
     }
 
-    private void finishEarlier(String dropped) {
-        for (Table table = drafts.tables.table(dropped);
-                table.forkState().isFolding();
-                table = drafts.tables.table(dropped)) {
-            CallLimit.current().check();
-            DraftAnswer unused = drafts.end(table.draft(), true);
-        }
-    }
-
-    /** Confirms that the tables are closed in all their replica sets. No snapshot or archive that lacks the commit has a later time than those. */
-    private long latestTime(String draft) {
+    /**
+     * Confirms that the tables are closed in all their replica sets, and ends the transactions that have checked or written their former rows.
+     *
+     * @return the latest time of a snapshot or archive that lacks the commit; 0 in a single engine, which has one clock
+     */
+    private long settle(String draft) {
         long time = 0;
-        for (Table table : drafts.catalog.refreshed().forks().of(draft)) {
+        for (Table table : drafts.catalog.refreshed().forks().closed(draft)) {
             if (!table.isFork()) {
-                time = Math.max(
-                        time,
-                        drafts.step(table).stream()
-                                .mapToLong(Result.Folded::time)
-                                .max()
-                                .orElseThrow(CatalogRefusals::moved));
+                time = isAlone
+                        ? 0
+                        : Math.max(
+                                time,
+                                drafts.step(table).stream()
+                                        .mapToLong(Result.Folded::time)
+                                        .max()
+                                        .orElseThrow(CatalogRefusals::moved));
+                drafts.endTransactions(table);
             }
         }
         return time;
@@ -129,7 +166,7 @@ record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch wat
             if (ofVerdict == null) {
                 throw StoreException.cancelled(failure.reasons().subList(0, count));
             }
-            throw ofVerdict.code() == ErrorCode.CONDITIONAL_CHECK_FAILED
+            throw ofVerdict.code() == ErrorCode.CONDITIONAL_CHECK_FAILED && !drafts.records.isOpen(draft)
                     ? Drafts.expired()
                     : new StoreException(
                             ErrorCode.TRANSACTION_IN_PROGRESS, "An earlier attempt at this commit is not decided yet");

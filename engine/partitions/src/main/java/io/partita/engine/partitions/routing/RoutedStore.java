@@ -343,6 +343,9 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TableDescription updateTable(TableUpdate update) {
+        if (update instanceof TableUpdate.SwitchStream) {
+            drafts.beforeSwitchOfStream(update.table());
+        }
         return tables.update(update);
     }
 
@@ -358,6 +361,10 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public void deleteTable(String table) {
+        Table known = drafts.catalog.catalog().table(table);
+        if (known != null && known.isRecorded()) {
+            drafts.beforeSwitchOfStream(table);
+        }
         tables.drop(table);
     }
 

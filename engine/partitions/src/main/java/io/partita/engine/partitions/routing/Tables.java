@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds tables and indexes by name, and what has moved again; what is not there is answered in the words of the service. */
 final class Tables {
+    private static final int MOST_PLANS = 4;
+
     private final CatalogSource source;
 
     Tables(CatalogSource source) {
@@ -40,7 +42,7 @@ final class Tables {
      */
     Table known(String name) {
         Table table = source.catalog().table(name);
-        if (table == null) {
+        if (table == null || table.isFork()) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "The table " + name + " has to be looked for");
         }
         return table;
@@ -119,6 +121,11 @@ final class Tables {
         return index;
     }
 
+    /** A draft may have changed its fork through another node just before, and waits for no announcement of that. */
+    private boolean hasOutdatedForks(Catalog planned) {
+        return !planned.forks().drafts().isEmpty() && source.refreshed().version() != planned.version();
+    }
+
     /** Waits a moment for partitions that are moving; longer after more attempts. */
     void awaitMoves(int attempts) {
         boolean unused = source.follow(attempts);
@@ -131,9 +138,14 @@ final class Tables {
      */
     <T> T following(Supplier<T> operation) {
         for (int attempts = 1; ; attempts++) {
+            Catalog planned = source.catalog();
             try {
                 return operation.get();
             } catch (StoreException e) {
+                if (e.code() == ErrorCode.VALIDATION && attempts < MOST_PLANS && hasOutdatedForks(planned)) {
+                    continue;
+                }
+
                 if (!isFollowed(e)) {
                     throw e;
                 } else if (e.code() == ErrorCode.GUARDED) {
@@ -142,7 +154,11 @@ final class Tables {
                     }
                 } else if (!source.follow(attempts)) {
                     throw new StoreException(
-                            ErrorCode.UNAVAILABLE, "A partition of the table was not found: " + e.getMessage(), e);
+                            ErrorCode.UNAVAILABLE,
+                            known().forks().closedNames().isEmpty()
+                                    ? "A partition of the table was not found: " + e.getMessage()
+                                    : "The table waits for the outcome of an interrupted commit, or is being moved; try again",
+                            e);
                 }
             }
         }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stops a commit while it writes its rows. The driver executes it, so that the moment is exact. */
+/** Stops a commit between its verdict and its folding. The driver executes it, so that the moment is exact. */
 @Tag("ci")
 @Tag("production")
 @Timeout(600)
@@ -93,8 +93,8 @@ class CommitsInProductionTest {
     }
 
     private static void awaitMigrated(Tenant tenant) throws Exception {
-        awaitEnd(tenant, "bids");
         assertMigrated(tenant.items("bids"));
+        awaitEnd(tenant, "bids");
         assertThat(tenant.contents()).containsOnlyKeys("bids", "notes", "lots");
         assertThat(tenant.store().describeTable("bids").definition().index("by_price"))
                 .isPresent();
@@ -125,14 +125,14 @@ class CommitsInProductionTest {
     }
 
     @Test
-    void backupsOfAServerWaitForTheCommit() throws Exception {
+    void backupsOfAServerHaveTheWholeCommit() throws Exception {
         backUpHalfWay(1);
     }
 
     @Test
     @Tag("extended")
     @Tag("cluster")
-    void backupsOfThreeNodesWaitForTheCommit() throws Exception {
+    void backupsOfThreeNodesHaveTheWholeCommit() throws Exception {
         backUpHalfWay(3);
     }
 

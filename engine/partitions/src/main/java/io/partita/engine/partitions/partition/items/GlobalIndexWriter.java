@@ -1,8 +1,10 @@
 package io.partita.engine.partitions.partition.items;
 
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionPlace;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.IndexCommand;
 import io.partita.engine.partitions.command.IndexCommand.Mutation;
 import io.partita.engine.partitions.command.IndexCommand.Route;
@@ -121,7 +123,7 @@ public final class GlobalIndexWriter {
             throw CatalogRefusals.moved();
         }
         Index filled = target.index();
-        if (filled != null && immediate.isFilled(filled)) {
+        if (filled != null && (immediate.isFilled(filled) || isTakenOver(target.table(), filled))) {
             // Another thread has finished the filling, and these entries may be outdated by now.
             return Result.Done.DONE;
         } else if (progress(fill.route()) > fill.asOf()) {
@@ -142,6 +144,12 @@ public final class GlobalIndexWriter {
         }
         count(target, sizes);
         return Result.Done.DONE;
+    }
+
+    /** An index of a fork passes to another table, whose changes the progress of the fork's partitions does not count. */
+    private static boolean isTakenOver(Table table, Index index) {
+        return index.status() == TableDescription.Status.ACTIVE
+                && (table.isFork() || table.forkState().commitTime() != 0);
     }
 
     private void recordFill(IndexCommand.RecordFill fill) {

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * overtakes is repeated.
  *
  * @param stored has each layer as a keyspace of its own
+ * @param isOfCommands whether it also gets the rows of a closed table, in which prepared transactions still finish
  */
-public record LayeredStore(OrderedStore stored, StagedCatalog catalog) implements OrderedStore {
+public record LayeredStore(OrderedStore stored, StagedCatalog catalog, boolean isOfCommands) implements OrderedStore {
 
     private Forks forks() {
         return catalog.committed().forks();
@@ -30,7 +31,7 @@ public record LayeredStore(OrderedStore stored, StagedCatalog catalog) implement
     public byte @Nullable [] get(byte[] key) {
         while (true) {
             Forks forks = forks();
-            byte[] value = LayeredState.get(stored, forks, key);
+            byte[] value = isOfCommands && forks.isClosed(key) ? stored.get(key) : LayeredState.get(stored, forks, key);
             if (forks.equals(forks())) {
                 return value;
             }

@@ -61,9 +61,7 @@ public final class ServedRanges {
     /** Fails with MOVED if the table of one of some ranges waits for the verdict of a commit. */
     public static void checkOpen(Catalog catalog, KeyRanges ranges) {
         if (catalog.forks().hasStacks()
-                && ranges.list().stream()
-                        .map(range -> catalog.forks().stackOf(range.from()))
-                        .anyMatch(stack -> stack != null && stack.isClosed())) {
+                && ranges.list().stream().anyMatch(range -> catalog.forks().isClosed(range.from()))) {
             throw CatalogRefusals.closed();
         }
     }

@@ -43,7 +43,12 @@ public final class StagedCatalog {
     }
 
     private @Nullable PartitionPlace served(@Nullable PartitionPlace place) {
-        return place == null || !place.partition().isServedBy(replicaSetId) ? null : place;
+        return place == null
+                        || !place.partition().isServedBy(replicaSetId)
+                        || (place.table().forkState().isClosed()
+                                && !place.table().isFork())
+                ? null
+                : place;
     }
 
     /** The place of a partition, if this set hosts it, or null; with what is staged. */

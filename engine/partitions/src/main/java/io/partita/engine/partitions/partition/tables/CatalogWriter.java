@@ -239,7 +239,9 @@ public final class CatalogWriter {
         if (partition.replicaSetId() != move.from()) {
             throw CatalogRefusals.elsewhere(partition, move.from());
         } else if (relocation == null) {
-            checkUnpinned(place.table());
+            if (catalog.staged().forks().forbidMoves(place.table())) {
+                throw CatalogRefusals.pinned(place.table());
+            }
             checkTakesPartitions(move.to());
             catalog.stage(catalog.staged().withRelocation(place, move.to()));
         } else if (relocation.to() != move.to()) {
@@ -296,15 +298,10 @@ public final class CatalogWriter {
             throw CatalogRefusals.tableChanged(place.table(), split.version());
         } else if (partition.relocation() != null) {
             throw CatalogRefusals.moving(partition.id());
+        } else if (catalog.staged().forks().isPinned(place.table())) {
+            throw CatalogRefusals.pinned(place.table());
         }
-        checkUnpinned(place.table());
         change(sequence, place.table(), catalog.staged().withSplit(place, at));
-    }
-
-    private void checkUnpinned(Table table) {
-        if (catalog.staged().forks().isPinned(table)) {
-            throw CatalogRefusals.pinned(table);
-        }
     }
 
     private void createIndex(CatalogCommand.CreateIndex create) {

@@ -15,6 +15,7 @@ import io.partita.engine.partitions.command.CatalogCommand.ForkCommand;
 import io.partita.engine.partitions.command.CatalogCommand.ForkTable;
 import io.partita.engine.partitions.command.CatalogCommand.MergeFork;
 import io.partita.engine.partitions.command.CatalogCommand.PublishForks;
+import io.partita.engine.partitions.command.CatalogCommand.ReopenTables;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import java.util.HashSet;
@@ -60,6 +61,10 @@ record ForkWriter(StagedCatalog catalog, CopyWriter copies, DataRemoval removal)
             return isMerged ? changes.ended(Stream.ofNullable(fork).toList(), List.of(source)) : now;
         } else if (command instanceof CloseTables close) {
             return now.forks().isCommitting(close.publication().draft()) ? now : closed(now, close.publication());
+        } else if (command instanceof ReopenTables reopen) {
+            return now.forks().closedAt(reopen.draft()) == reopen.closedAt()
+                    ? changes.ended(List.of(), now.forks().closed(reopen.draft()))
+                    : now;
         } else if (command instanceof PublishForks publish) {
             return changes.published(publish.draft(), publish.commitTime());
         }
