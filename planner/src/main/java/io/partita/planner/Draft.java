@@ -484,11 +484,11 @@ public final class Draft implements AutoCloseable {
         try {
             if (publication != null) {
                 holds.forget(publication);
-                execution.report(new Execution.Progress("committing", 0, 0));
                 shared.transactions().store().catalogWatch().publish();
                 shared.catalog().invalidateAll();
                 holds.close();
                 transaction.discard();
+                execution.report(new Execution.Progress("committing", 0, 0));
             }
             store.finish(execution);
         } catch (StoreException | QueryException failure) {
