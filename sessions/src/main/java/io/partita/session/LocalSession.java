@@ -65,6 +65,7 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
             case NOT_SUPPORTED, SPILL_EXCEEDED, SPILL_FAILED, MEMORY_EXCEEDED, TRANSACTION_TOO_LARGE -> true;
             default ->
                 failure.isDenial()
+                        || lacksForks(failure)
                         || (failure.getCause() instanceof StoreException cause
                                 && cause.code() == ErrorCode.STORAGE_FULL);
         };

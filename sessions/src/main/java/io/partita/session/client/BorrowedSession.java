@@ -22,6 +22,7 @@ public final class BorrowedSession implements SqlSession {
     private final LocalSession local;
     private final RemoteSession older;
     private final Runnable afterWrites;
+    private volatile @Nullable SessionTransaction last;
 
     /** @param afterWrites runs when the server may have written rows that this process has cached */
     public BorrowedSession(SessionSource source, LocalSession local, Runnable afterWrites) {
@@ -33,7 +34,8 @@ public final class BorrowedSession implements SqlSession {
     /** A definition goes where its block has its locks. */
     @Override
     public Outcome execute(PreparedQuery query, List<@Nullable AttributeValue> parameters, Execution execution) {
-        if (StatementEffect.of(query.lastPlan()) != StatementEffect.DEFINES) {
+        SessionTransaction block = last;
+        if (StatementEffect.of(query.lastPlan()) != StatementEffect.DEFINES || block == null || !block.hasWork()) {
             try {
                 return local.execute(query, parameters, execution);
             } catch (QueryException failure) {
@@ -62,7 +64,12 @@ public final class BorrowedSession implements SqlSession {
 
     @Override
     public SessionTransaction begin(Isolation isolation) {
-        return local.engine().catalog().capabilities().awaitsForks() ? older.begin(isolation) : local.begin(isolation);
+        if (!local.engine().catalog().capabilities().awaitsForks()) {
+            return local.begin(isolation);
+        }
+        SessionTransaction begun = older.begin(isolation);
+        last = begun;
+        return begun;
     }
 
     @Override

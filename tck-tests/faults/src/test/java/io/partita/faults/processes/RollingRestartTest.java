@@ -130,24 +130,28 @@ class RollingRestartTest {
             migrate(released, upgraded + "&execution=server", "of_released");
             assertThatThrownBy(() -> migrate(current, upgraded, "refused"))
                     .hasMessageContaining("finish the upgrade")
-                    .hasFieldOrPropertyWithValue("SQLState", "0A000");
+                    .hasFieldOrPropertyWithValue("SQLState", "42P99");
+            try (Connection connection = DriverManager.getConnection(all);
+                    Statement statement = connection.createStatement()) {
+                assertThat(statement.executeUpdate("DELETE FROM refused")).isZero();
+            }
         }
     }
 
     private static void migrate(Driver driver, String url, String table) throws SQLException {
-        try (Connection connection = driver.connect(url + "&edition=2", new Properties());
+        try (Connection connection = driver.connect(url + "&edition=2&maxIntermediateBytes=200000", new Properties());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE " + table + " (id INT PRIMARY KEY, wide TEXT)");
+            // So many rows do not fit one commit with that memory.
+            statement.execute(
+                    "INSERT INTO " + table + " SELECT n, repeat('x', 1000) FROM generate_series(2, 1000) g (n)");
             connection.setAutoCommit(false);
-            statement.execute("INSERT INTO " + table + " VALUES (1, repeat('x', 300000))");
+            statement.execute("INSERT INTO " + table + " VALUES (1, 'x')");
             statement.execute("ALTER TABLE " + table + " ADD n INT DEFAULT 7");
             connection.commit();
-            connection.setAutoCommit(true);
-            // The row has no room for both values, so this statement is a draft too.
-            statement.execute("ALTER TABLE " + table + " RENAME COLUMN wide TO broad");
-            assertThat(statement.executeUpdate(
-                            "DELETE FROM " + table + " WHERE id = 1 AND n = 7 AND broad IS NOT NULL"))
-                    .isOne();
+
+            assertThat(statement.executeUpdate("DELETE FROM " + table + " WHERE id IN (1, 1000) AND n = 7"))
+                    .isEqualTo(2);
         }
     }
 

@@ -23,7 +23,7 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
     public static final Constraint<String> NAME_CHARACTERS =
             new Constraint<>(Constraint::isName, pattern("[a-zA-Z0-9_.-]+").text());
 
-    /** The characters and the greatest length of the name of a table. Partita's driver may also name a fork of it. */
+    /** The characters and the greatest length of the name of a table, or of the table of a fork. A gateway may hide that the driver asks. */
     public static final Constraint<String> TABLE_CHARACTERS = ofTable(NAME_CHARACTERS);
 
     public static final Constraint<String> TABLE_LENGTH = ofTable(maxLength(255));
@@ -38,7 +38,7 @@ public record Constraint<T>(Predicate<? super T> holds, Predicate<? super T> hol
     }
 
     private static Constraint<String> ofTable(Constraint<String> plain) {
-        return new Constraint<>(plain.holds, name -> plain.holds.test(ForkName.tableOf(name)), plain.text);
+        return new Constraint<>(name -> plain.holds.test(ForkName.tableOf(name)), plain.text);
     }
 
     /** One of these words, in the order in which the service names them. */

@@ -271,8 +271,13 @@ class ForksAtServerTest {
                         store.describeTable(fork).schemaStatus().version())));
         assertRefused(
                 ErrorCode.ACCESS_DENIED, () -> store.commit(commit(new Replacement("own_denied", 0, fork, "wages"))));
-        assertThatThrownBy(() -> server.sdk().scan(scan -> scan.tableName(fork)))
-                .hasMessageContaining("regular expression");
+        String arn = server.sdk()
+                .describeTable(table -> table.tableName(fork))
+                .table()
+                .tableArn();
+        assertThatThrownBy(() -> server.sdk()
+                        .untagResource(table -> table.resourceArn(arn).tagKeys("any")))
+                .hasMessageContaining("commit its transaction first");
     }
 
     @ParameterizedTest

@@ -111,6 +111,10 @@ class ReleasedPeersTest {
                             .isEqualTo("100");
                     assertThat(stateOf(() -> run(client, "INSERT INTO lots VALUES (2, 1)")))
                             .isEqualTo("23505");
+                    run(client, "ALTER TABLE bids SET (stream = 'keys_only')", "TRUNCATE bids");
+                    assertThat(run(client, "SELECT price FROM bids WHERE id = 1"))
+                            .as(way)
+                            .isEmpty();
                 }
             }
         });
