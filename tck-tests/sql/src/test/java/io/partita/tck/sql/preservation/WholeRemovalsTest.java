@@ -53,7 +53,7 @@ class WholeRemovalsTest {
             AtomicInteger cancellations = new AtomicInteger();
             server.doctor(request -> {
                 long left = server.store().describeTable("one").size().items();
-                if (left > 0 && left < 1200 && cancellations.getAndIncrement() == 0) {
+                if (left < 1200 && cancellations.getAndIncrement() == 0) {
                     assertThat(catchThrowable(owner.statement()::cancel)).isNull();
                 }
                 return server.forward(request);
