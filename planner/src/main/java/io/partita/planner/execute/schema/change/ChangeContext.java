@@ -17,6 +17,7 @@ import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
+import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.BulkWrites;
 import io.partita.planner.execute.write.WriteKeys;
@@ -65,6 +66,15 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
                         && table.definition().settings().capacity().maxima().isEmpty()
                 ? Capabilities.WRITES_PER_SYNC
                 : MOST_PAGE_ROWS;
+    }
+
+    /** Whether nothing slows the writes of a page down so much that a lease would expire meanwhile. */
+    boolean takesLargePages(SqlTable table) {
+        TableSettings settings = table.definition().settings();
+        return store().capabilities().hasItemsInProcess()
+                && settings.throughput() == null
+                && settings.capacity().maxima().isEmpty()
+                && execution().writePace() == null;
     }
 
     ItemStore store() {

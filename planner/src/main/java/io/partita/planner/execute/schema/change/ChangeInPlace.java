@@ -284,10 +284,14 @@ final class ChangeInPlace {
         } else if (audit.needsRows() || !added.isEmpty()) {
             HiddenKeyFill keys = new HiddenKeyFill(context, lease, target, added);
             hasWritten = !added.isEmpty();
-            context.forEachPageWithinBudget(before, task, lease, rows -> {
-                audit.accept(rows);
-                keys.accept(rows);
-            });
+            if (audit.needsRows() || !context.takesLargePages(before)) {
+                context.forEachPageWithinBudget(before, task, lease, rows -> {
+                    audit.accept(rows);
+                    keys.accept(rows);
+                });
+            } else {
+                keys.run();
+            }
         }
         Set<TableConstraint> proven = new HashSet<>();
         for (IndexAudit each : indexed) {

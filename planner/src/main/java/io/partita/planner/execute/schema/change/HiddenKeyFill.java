@@ -31,7 +31,19 @@ record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, 
 
     private record Change(PrimaryKey key, Update update, WriteOptions asRead) {}
 
+    /** Fills all rows. The next keys are computed while a page is written. */
+    void run() {
+        boolean unused = new SegmentScan<>(context, lease, null, (last, page) -> changes(page)).allMatch(changes -> {
+            write(changes);
+            return true;
+        });
+    }
+
     void accept(List<Item> page) {
+        write(changes(page));
+    }
+
+    private List<Change> changes(List<Item> page) {
         Set<String> sources = new TreeSet<>();
         attributes.forEach(
                 name -> sources.addAll(target.rowRules().packed().get(name).attributes()));
@@ -46,12 +58,13 @@ record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, 
                         new WriteOptions(MergedWrite.asRead(key, row, sources), ReturnValues.NONE, true)));
             }
         }
-        if (!changes.isEmpty()) {
-            write(changes);
-        }
+        return changes;
     }
 
     private void write(List<Change> changes) {
+        if (changes.isEmpty()) {
+            return;
+        }
         List<Lock> locks = !lease.admitsWrites() || context.execution().isInDraft()
                 ? List.of()
                 : changes.stream()

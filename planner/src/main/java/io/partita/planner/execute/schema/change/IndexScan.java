@@ -1,31 +1,17 @@
 package io.partita.planner.execute.schema.change;
 
-import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.ItemSize;
-import io.partita.engine.api.request.Page;
-import io.partita.engine.api.request.ReadOptions;
-import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.KeySchema;
-import io.partita.planner.model.catalog.SqlTable;
-import io.partita.planner.model.error.QueryErrorCode;
-import io.partita.planner.model.error.QueryException;
-import io.partita.planner.model.session.Execution;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads an index in two segments at once, and compares each entry with its neighbour. Entries with NULL in a column are left out. */
+/** Reads an index, and compares each entry with its neighbour. Entries with NULL in a column are left out. */
 record IndexScan(ChangeContext context, ChangeLease lease, IndexDefinition index) {
-    private static final int SEGMENTS = 2;
 
     /** Packing at most doubles a value, so a key up to this size fits a guard. */
     private static final int SHORT_BYTES = 400;
@@ -36,79 +22,14 @@ record IndexScan(ChangeContext context, ChangeLease lease, IndexDefinition index
      * @param firsts the first entry of each key
      * @param seconds for each key that has several entries, one of the later ones
      */
-    record Neighbours(Page page, List<Item> firsts, List<Item> seconds, boolean hasLongKey) {}
+    record Neighbours(List<Item> firsts, List<Item> seconds, boolean hasLongKey) {}
 
-    /** Passes on the pages in the calling thread, until the visitor returns false. Returns whether it never has. */
+    /** Passes on the pages until the visitor returns false. Returns whether it never has. */
     boolean allMatch(Predicate<Neighbours> visitor) {
-        SqlTable table = lease.table();
-        Deque<Reading> readings = new ArrayDeque<>();
-        try {
-            IntStream.range(0, SEGMENTS).forEach(segment -> readings.add(begin(segment, null)));
-            for (long rows = 0; !readings.isEmpty(); ) {
-                context.execution().checkRunning();
-                lease.keep();
-                Reading reading = readings.remove();
-                Neighbours found = reading.result();
-                Page page = found.page();
-                context.execution().addRequest(page.consumed(), page.scannedCount(), page.count());
-                context.checkBudget(table.name(), 1);
-                if (page.lastKey() != null) {
-                    readings.add(begin(reading.segment(), page.lastKey()));
-                }
-                if (!visitor.test(found)) {
-                    return false;
-                }
-                rows += page.scannedCount();
-                context.execution()
-                        .report(new Execution.Progress(
-                                "checking " + table.name(),
-                                rows,
-                                readings.isEmpty()
-                                        ? rows
-                                        : Math.max(
-                                                rows + 1,
-                                                table.description().size().items())));
-            }
-            return true;
-        } finally {
-            readings.forEach(reading -> reading.task().cancel(false));
-        }
+        return new SegmentScan<>(context, lease, index.name(), this::compare).allMatch(visitor);
     }
 
-    private record Reading(int segment, FutureTask<Neighbours> task) {
-        /** Reads the page itself if no worker has begun. */
-        Neighbours result() {
-            task.run();
-            try {
-                return task.get();
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                throw QueryException.of(QueryErrorCode.CANCELLED, "the statement was interrupted", stopped);
-            } catch (ExecutionException failed) {
-                throw failed.getCause() instanceof RuntimeException failure
-                        ? failure
-                        : new IllegalStateException(failed);
-            }
-        }
-    }
-
-    private Reading begin(int segment, @Nullable Item last) {
-        ScanRequest request = new ScanRequest(
-                lease.table().name(),
-                index.name(),
-                segment,
-                SEGMENTS,
-                ReadOptions.DEFAULT.withConsistent(true).startingAfter(last));
-        CallLimit limit = CallLimit.current();
-        FutureTask<Neighbours> task = new FutureTask<>(
-                () -> compare(last, limit.apply(() -> context.store().scan(request))));
-        if (last != null && context.reads().workers().parallelism() > 1) {
-            context.reads().workers().executor().execute(task);
-        }
-        return new Reading(segment, task);
-    }
-
-    private Neighbours compare(@Nullable Item last, Page page) {
+    private Neighbours compare(@Nullable Item last, List<Item> page) {
         List<Item> firsts = new ArrayList<>();
         List<Item> seconds = new ArrayList<>();
         List<KeySchema.KeyAttribute> attributes = index.key().attributes();
@@ -118,7 +39,7 @@ record IndexScan(ChangeContext context, ChangeLease lease, IndexDefinition index
                 .toArray(AttributeValue[]::new);
         boolean wasNew = true;
         boolean hasLongKey = false;
-        for (Item entry : page.items()) {
+        for (Item entry : page) {
             boolean isNew = false;
             int bytes = 0;
             for (int i = 0; i < before.length; i++) {
@@ -133,6 +54,6 @@ record IndexScan(ChangeContext context, ChangeLease lease, IndexDefinition index
             wasNew = isNew;
             hasLongKey |= bytes > SHORT_BYTES;
         }
-        return new Neighbours(page, firsts, seconds, hasLongKey);
+        return new Neighbours(firsts, seconds, hasLongKey);
     }
 }

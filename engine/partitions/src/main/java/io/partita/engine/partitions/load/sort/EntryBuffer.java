@@ -1,7 +1,10 @@
 package io.partita.engine.partitions.load.sort;
 
 import io.partita.engine.storage.OrderedStore;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,6 +21,11 @@ final class EntryBuffer {
     private static final int MAX_ENTRIES = 1 << NUMBER_BITS;
     private static final int DIGIT_BYTES = 5;
     private static final int LENGTH_BITS = 3;
+
+    /** Fewer numbers are sorted faster by comparing them. */
+    private static final int LEAST_COUNTED = 128;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private final List<ByteBuffer> blocks = new ArrayList<>();
     private ByteBuffer last = ByteBuffer.allocate(0);
@@ -84,7 +92,11 @@ final class EntryBuffer {
             int number = number(order[i]);
             order[i] = (digit(places[number], ties.depth()) << NUMBER_BITS) | number;
         }
-        Arrays.sort(order, ties.from(), ties.to());
+        if (ties.to() - ties.from() < LEAST_COUNTED) {
+            Arrays.sort(order, ties.from(), ties.to());
+        } else {
+            sortByCounting(ties.from(), ties.to());
+        }
         int from = ties.from();
         while (from < ties.to()) {
             long digit = order[from] >>> NUMBER_BITS;
@@ -99,15 +111,42 @@ final class EntryBuffer {
         }
     }
 
+    /** A stable radix sort, which passes over the bits in which all digits agree. */
+    private void sortByCounting(int from, int to) {
+        long differing = 0;
+        for (int i = from; i < to; i++) {
+            differing |= order[i] ^ order[from];
+        }
+        differing &= -MAX_ENTRIES;
+        long[] sorted = new long[differing == 0 ? 0 : to - from];
+        while (differing != 0) {
+            int shift = Long.numberOfTrailingZeros(differing);
+            distribute(from, shift, sorted);
+            System.arraycopy(sorted, 0, order, from, sorted.length);
+            differing &= ~(0xffL << shift);
+        }
+    }
+
+    private void distribute(int from, int shift, long[] sorted) {
+        int[] starts = new int[(1 << Byte.SIZE) + 1];
+        for (int i = from; i < from + sorted.length; i++) {
+            starts[((int) (order[i] >>> shift) & 0xff) + 1]++;
+        }
+        for (int i = 1; i < starts.length; i++) {
+            starts[i] += starts[i - 1];
+        }
+        for (int i = from; i < from + sorted.length; i++) {
+            sorted[starts[(int) (order[i] >>> shift) & 0xff]++] = order[i];
+        }
+    }
+
     /** The next bytes of a key, filled up with zeros, and how many the key has of them. */
     private long digit(long place, int depth) {
         ByteBuffer block = block(place);
         int length = Math.min(DIGIT_BYTES, block.getInt((int) place) - depth);
-        int start = (int) place + CopiedEntries.HEADER + depth;
-        long digit = 0;
-        for (int i = 0; i < length; i++) {
-            digit = (digit << Byte.SIZE) | (block.get(start + i) & 0xff);
-        }
+        // The word ends with the digit, because the header precedes it, and nothing need follow.
+        long word = (long) LONGS.get(block.array(), (int) place + CopiedEntries.HEADER + depth + length - Long.BYTES);
+        long digit = word & ((1L << (length * Byte.SIZE)) - 1);
         return (digit << ((DIGIT_BYTES - length) * Byte.SIZE + LENGTH_BITS)) | length;
     }
 
