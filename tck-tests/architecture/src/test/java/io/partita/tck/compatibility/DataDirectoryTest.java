@@ -200,6 +200,32 @@ class DataDirectoryTest {
         assertThat(ids(url, "prices WHERE total = id")).hasSize(3);
     }
 
+    /** An index answers for the links of its orders, and the entries of that index lack the hidden key of a later one. */
+    @Test
+    void withLinksInAnIndex() throws Exception {
+        Released.unpack("runs.tgz", directory);
+        checkIndexedOrders("jdbc:partita:file:" + directory.resolve("runs"));
+    }
+
+    @Test
+    @Tag("extended")
+    void ofAClusterWithRuns() throws Exception {
+        try (ReleasedCluster cluster = new ReleasedCluster(directory)) {
+            cluster.startAt("runs.tgz", List.of(8273, 8276, 8279));
+            checkIndexedOrders(cluster.url());
+        }
+    }
+
+    private static void checkIndexedOrders(String url) throws SQLException {
+        assertThat(ids(url, "orders WHERE LOWER(code) = 'c7'")).containsExactly(7);
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("DELETE FROM buyers WHERE id = 1");
+            statement.execute("INSERT INTO orders VALUES (0, 0, 'c7')");
+        }
+        assertThat(ids(url, "orders")).hasSize(101);
+    }
+
     private static void checkConverted(String url) throws SQLException {
         assertThat(ids(url, "orders WHERE city = 7 AND paid = 1 AND \"note\" IS MISSING"))
                 .containsExactlyInAnyOrder(7, 507, 1_007);

@@ -17,7 +17,6 @@ import io.partita.engine.api.table.Conversion;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
-import io.partita.engine.api.table.TableSettings;
 import io.partita.planner.execute.query.read.ReadContext;
 import io.partita.planner.execute.write.BulkWrites;
 import io.partita.planner.execute.write.WriteKeys;
@@ -70,10 +69,9 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
 
     /** Whether nothing slows the writes of a page down so much that a lease would expire meanwhile. */
     boolean takesLargePages(SqlTable table) {
-        TableSettings settings = table.definition().settings();
+
         return store().capabilities().hasItemsInProcess()
-                && settings.throughput() == null
-                && settings.capacity().maxima().isEmpty()
+                && chunkRows(table) > MOST_PAGE_ROWS
                 && execution().writePace() == null;
     }
 
@@ -220,9 +218,7 @@ record ChangeContext(SqlCatalog catalog, InstantSource clock, ReadContext reads,
             }
             rows += page.scannedCount();
             boolean isQuick = nanoTime() - began < lease.renewal().toNanos() / 2;
-            pageRows = isQuick
-                    ? Math.min(catalog.isOnPartita() ? Capabilities.WRITES_PER_SYNC : MOST_PAGE_ROWS, 4 * pageRows)
-                    : Math.max(1, pageRows / 2);
+            pageRows = isQuick ? Math.min(chunkRows(table), 4 * pageRows) : Math.max(1, pageRows / 2);
             execution()
                     .report(new Execution.Progress(
                             task,

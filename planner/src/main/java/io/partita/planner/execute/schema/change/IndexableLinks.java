@@ -3,6 +3,7 @@ package io.partita.planner.execute.schema.change;
 import io.partita.engine.api.gate.LinkIndexes;
 import io.partita.engine.api.gate.UniqueIndexes;
 import io.partita.engine.api.item.AttributeValue;
+import io.partita.engine.api.table.ColumnTags;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.TableConstraint;
@@ -42,7 +43,9 @@ record IndexableLinks(ChangeContext context) {
                         .map(ForeignKey::id)
                         .sorted()
                         .toList()));
-        return before != null && byAge.get(false).isEmpty() && !byAge.get(true).isEmpty() ? table : marked;
+        boolean isUnchanged = byAge.get(false).isEmpty() && !byAge.get(true).isEmpty();
+        boolean hasRoom = marked.tags().size() <= table.tags().size() || ColumnTags.fit(List.of(), marked.tags());
+        return isUnchanged || !hasRoom ? table : marked;
     }
 
     /** A link has a value as the parent compares it, which for text may be without case, or as a time. */

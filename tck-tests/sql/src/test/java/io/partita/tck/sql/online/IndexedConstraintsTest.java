@@ -7,6 +7,7 @@ import io.partita.tck.sql.estimates.Client;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,26 @@ class IndexedConstraintsTest {
         assertThat(refusal("CREATE UNIQUE INDEX " + index)).startsWith("57014");
         assertThat(client.run("SHOW CREATE TABLE orders")).isEqualTo(before);
         run("INSERT INTO orders VALUES (9999, 1, 'C1', 1)");
+    }
+
+    @Test
+    void childrenThatArriveWhileTheirIndexGoesKeepTheirLinks() throws Exception {
+        run(REFERENCE + " ON DELETE CASCADE");
+        FutureTask<Client> changes = new FutureTask<>(() -> client.script(
+                "DROP INDEX by_buyer\nCREATE INDEX by_buyer ON orders (buyer)\n".repeat(3) + "DROP INDEX by_buyer"));
+        try (Client writer = new Client(url)) {
+            new Thread(changes).start();
+            for (int id = 1_000; id < 4_000 && !changes.isDone(); id++) {
+                writer.run("INSERT INTO orders (id, buyer) VALUES (" + id + ", 3)");
+                if (id % 20 == 0) {
+                    writer.script("DELETE FROM buyers WHERE id = 3\nINSERT INTO buyers VALUES (3)");
+                    assertThat(writer.run("SELECT id FROM orders WHERE id >= 1000"))
+                            .isEmpty();
+                }
+            }
+        }
+        changes.get().run("DELETE FROM buyers");
+        assertThat(client.run("SELECT COUNT(buyer) FROM orders")).containsExactly("0");
     }
 
     @Test
