@@ -170,8 +170,8 @@ public final class Draft implements AutoCloseable {
                     return mark;
                 });
             }
-        } catch (StoreException failure) {
-            damage = QueryException.of(failure);
+        } catch (StoreException | QueryException failure) {
+            damage = QueryException.ofEither(failure);
             throw damage;
         } finally {
             transaction.restore(items);

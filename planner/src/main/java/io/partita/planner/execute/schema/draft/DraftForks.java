@@ -216,7 +216,11 @@ final class DraftForks {
     void retain(Set<Fork> kept) {
         for (int i = all.size() - 1; i >= 0 && !isEnded.get(); i--) {
             if (!kept.contains(all.get(i))) {
-                base.deleteTable(all.remove(i).name);
+                String name = all.remove(i).name;
+                ask(() -> {
+                    base.deleteTable(name);
+                    return name;
+                });
             }
         }
     }
