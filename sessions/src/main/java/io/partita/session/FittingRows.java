@@ -3,14 +3,15 @@ package io.partita.session;
 import io.partita.engine.api.Capabilities;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.QueryEngine;
+import io.partita.planner.execute.write.constraint.ConstrainedWrites;
 import io.partita.planner.model.constraint.TableConstraint;
 import io.partita.planner.model.plan.Plan;
 import io.partita.planner.model.session.Execution;
 
 /** Says how many rows of a write fit one transaction, so that a larger write goes to a draft before it has filled one. */
 final class FittingRows {
-    /** A draft holds up the other writers of its table, so an estimate never takes one for fewer rows. */
-    static final int VERY_MANY = 10_000;
+    /** A draft holds up the other writers of its table, and each statement in it costs a layer. That pays only for so many rows. */
+    private static final int VERY_MANY = 10_000;
 
     private FittingRows() {}
 
@@ -18,15 +19,20 @@ final class FittingRows {
      * Returns 0 unless the statement writes each row that it finds, and can go to a draft.
      *
      * @param items the most that its transaction can have
+     * @param isOwned whether a draft has the table already
      */
-    static int of(QueryEngine engine, PreparedQuery query, Execution execution, int items) {
+    static int of(QueryEngine engine, PreparedQuery query, Execution execution, int items, boolean isOwned) {
         if (!(query.lastPlan() instanceof Plan.Writing writing)
                 || (writing.write().inserts() && !writing.write().failsOnDuplicates())
                 || !LocalTransaction.mayDraft(engine, query, execution)) {
             return 0;
         }
         Capabilities store = engine.catalog().capabilities();
-        if (!execution.options().draftsDefinitions(store)
+        if (ConstrainedWrites.relatesRows(writing.write())) {
+            return items;
+        } else if (isOwned) {
+            return Math.min(items, VERY_MANY);
+        } else if (!execution.options().draftsDefinitions(store)
                 || store.awaitsForks()
                 || !writing.write().assigned().isEmpty()) {
             return items;

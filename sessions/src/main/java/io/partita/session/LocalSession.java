@@ -55,7 +55,8 @@ public record LocalSession(QueryEngine engine) implements SqlSession {
                         query,
                         execution,
                         Transaction.mostRows(Math.max(
-                                options.maxIntermediateBytes(), options.work().maxWriteBytes())))
+                                options.maxIntermediateBytes(), options.work().maxWriteBytes())),
+                        false)
                 : 0;
     }
 

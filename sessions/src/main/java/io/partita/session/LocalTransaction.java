@@ -125,10 +125,9 @@ public final class LocalTransaction implements SessionTransaction {
                 && Draft.canWrite(engine, query.lastPlan());
     }
 
-    /** A statement that goes straight into a table of the draft costs a layer, which pays only for very many rows. */
     private int fittingRows(PreparedQuery query, Execution execution) {
-        int rows = FittingRows.of(engine, query, execution, transaction.mostRows());
-        return draft != null && draft.owns(query.lastPlan()) ? Math.min(FittingRows.VERY_MANY, rows) : rows;
+        return FittingRows.of(
+                engine, query, execution, transaction.mostRows(), draft != null && draft.owns(query.lastPlan()));
     }
 
     private Draft draft() {

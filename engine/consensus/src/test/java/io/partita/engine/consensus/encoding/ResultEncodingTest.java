@@ -102,4 +102,19 @@ final class ResultEncodingTest {
         assertThat(e.code()).isEqualTo(ErrorCode.CORRUPTION);
         assertThat(e).hasMessage("An answer to a command is damaged: no result is of the kind 17");
     }
+
+    @Test
+    void aRunKeepsTheRefusalOfEachWrite() {
+        Item met = Samples.item("pk", "a");
+        Result.WrittenEach.Outcome done = new Result.WrittenEach.Outcome(new Result.Written(null, met, 7), null);
+        Result result = new Result.WrittenEach(
+                List.of(done, new Result.WrittenEach.Outcome(null, StoreException.conditionFailed(met))));
+
+        Result.WrittenEach decoded =
+                (Result.WrittenEach) ResultEncoding.decode(ResultEncoding.encode(new AnswerEncoding.Given<>(result)))
+                        .get();
+
+        assertThat(decoded.outcomes()).hasSize(2).startsWith(done);
+        assertThat(decoded.outcomes().get(1).refusal().item()).isEqualTo(met);
+    }
 }

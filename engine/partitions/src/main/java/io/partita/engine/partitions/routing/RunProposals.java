@@ -121,7 +121,10 @@ final class RunProposals {
 
         void await() {
             try {
-                ((Result.WrittenEach) proposal.get()).outcomes().forEach(this::answer);
+                List<Result.WrittenEach.Outcome> taken = ((Result.WrittenEach) proposal.get()).outcomes();
+                taken.forEach(this::answer);
+                // The replica has stopped at large items, and would read the rows of a long run in vain again.
+                mostWrites = taken.size() < sent ? taken.size() : mostWrites;
             } catch (StoreException failure) {
                 if (failure.code() == ErrorCode.VALIDATION && sent > 1) {
                     // The log cannot encode one of the writes, or their conditions are too large together.

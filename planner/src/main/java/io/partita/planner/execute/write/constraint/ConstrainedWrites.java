@@ -85,6 +85,11 @@ public final class ConstrainedWrites implements StatementRules {
         return table.rowRules().complete(table.rowRules().withoutGenerated(keyed, before));
     }
 
+    /** Whether the outcome of a write may depend on which of its rows are checked together. */
+    public static boolean relatesRows(WritePlan plan) {
+        return areNeeded(plan) && Watched.relatesRows(plan);
+    }
+
     /** Whether a foreign key may make a write change other rows. */
     public static boolean mayCascade(WritePlan plan) {
         return areNeeded(plan) && ReferenceChecks.hasChildren(plan.table()) && !plan.failsOnDuplicates();
@@ -235,8 +240,9 @@ public final class ConstrainedWrites implements StatementRules {
         int most = groupSize(store);
         boolean onlyReads = transaction == null && !TimeSpellings.checksAtCommit(context) && !Watched.keepsRules(plan);
         if (transaction == null
-                && !Watched.movesRows(plan)
-                && atomic.isUndoneInDraft(plan.table().name())) {
+                && atomic.isUndoneInDraft(plan.table().name())
+                && (plan.table().rules().guards() == null
+                        || atomic.isUndoneInDraft(Guards.of(plan.table()).table()))) {
             RowSets sets = guarded(() -> new RowSets(plan, relatives, atomic, this::ofPart, context.on(store)));
             return new Routing(store, false, requests -> inSets(sets, requests));
         }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * The items of a transaction with all its writes, those of the running statement included. A read makes the commit depend on
  * nothing; the caller says what it depends on. For one statement and one thread.
  */
-public sealed class CurrentItems permits OwnedItems {
+public class CurrentItems {
     private final ItemStore store;
     private final Transaction transaction;
     private final StatementWrites writes;

@@ -81,6 +81,8 @@ final class RowSetsTest {
         same("INSERT INTO c VALUES (0, 1, 'x7', 0)", "23505");
         same("INSERT INTO c VALUES (0, 1, 'c7', 0)", "1");
         same("UPDATE c SET n = p.id FROM p WHERE p.id = c.p", "1201");
+        same("UPDATE c SET id = id + 5000", "1201");
+        same("UPDATE c SET id = id % 1200", "23505");
         same("DELETE FROM p WHERE id > 5", "23503");
         same("DELETE FROM p WHERE id < 1100", "1099");
     }
@@ -89,6 +91,7 @@ final class RowSetsTest {
     void aCopyNamesItsLastLineAndLeavesNothing() throws SQLException {
         create("");
         assertThat(copy("0,1,c1,0")).contains("23505", "line 1201", "c1");
+        assertThat(copy("0,1,c0,none")).contains("line 1201", "none");
         assertThat(copy("1,1,c0,0")).contains("23505", "line 1201");
         assertThat(copy("0,7777,c0,0")).contains("23503", "line 1201", "7777");
         same("BEGIN", "0");

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -58,6 +59,20 @@ final class BulkWorkTest {
         copy(ROWS);
         expect("COPY beside rows", 3 * ROWS, 2);
         run("DELETE FROM orders WHERE id % 2 = 0", 3 * ROWS, 2);
+    }
+
+    @Test
+    void aServerSendsItselfNoRowsAsRequests() throws SQLException {
+        statement.execute(
+                "CREATE TABLE t (id INT PRIMARY KEY, up INT) WITH (stream = 'new_and_old', unique_indexes = false)");
+        statement.execute("INSERT INTO t SELECT n, n FROM generate_series(1, 3000) g (n)");
+        statement.execute("ALTER TABLE t ADD UNIQUE (up), ADD FOREIGN KEY (up) REFERENCES t");
+        statement.execute("CREATE TABLE copied AS SELECT * FROM t");
+        statement.execute("TRUNCATE t");
+
+        assertThat(server.requested())
+                .contains("CreateTable")
+                .doesNotContain("WriteItems", "BatchWriteItem", "CommitItems");
     }
 
     private void copy(int first) throws SQLException {

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledFuture;
@@ -32,6 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CountedServer implements AutoCloseable {
     private final Map<Effort, Integer> counts = new ConcurrentHashMap<>();
     private final Queue<Runnable> background = new ConcurrentLinkedQueue<>();
+    private final Set<String> requested = ConcurrentHashMap.newKeySet();
     private final ItemStore store;
     private final PartitaServer server;
 
@@ -48,7 +50,13 @@ final class CountedServer implements AutoCloseable {
                 });
         server = PartitaServer.open(
                 store,
-                ServerOptions.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE));
+                ServerOptions.builder(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Authentication.NONE)
+                        .observer(exchange -> {
+                            if (exchange.requestId() != null) {
+                                requested.add(exchange.operation());
+                            }
+                        })
+                        .build());
     }
 
     private void add(Effort effort, int amount) {
@@ -69,6 +77,11 @@ final class CountedServer implements AutoCloseable {
                         new CostRules(false, 0, "--pg-", System::nanoTime),
                         null,
                         new ListenerLimits(8, Duration.ofMinutes(5), Duration.ofMinutes(5))));
+    }
+
+    /** The operations of the protocol that it has answered, also for its own sessions. */
+    Set<String> requested() {
+        return requested;
     }
 
     /** Finishes the background work, and returns the counts since the last call. */

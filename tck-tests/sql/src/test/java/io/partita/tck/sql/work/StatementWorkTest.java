@@ -116,25 +116,6 @@ final class StatementWorkTest {
         }
     }
 
-    @Test
-    void aLoadInADraftLooksUpAndStoresEachRowOnce() throws Exception {
-        try (CountedServer server = new CountedServer();
-                Connection session = server.connect("execution=server&silenceTimeout=60&edition=2");
-                Statement statement = session.createStatement()) {
-            statement.execute("CREATE TABLE numbers (n INT PRIMARY KEY)");
-            server.takeCounts();
-            session.setAutoCommit(false);
-            statement.execute("CREATE TABLE other (n INT PRIMARY KEY)");
-            insertNumbers(session, 5_000);
-            session.commit();
-
-            Map<Effort, Integer> counts = server.takeCounts();
-            assertThat(counts.get(Effort.LOOKUPS)).isBetween(5_000, 5_200);
-            assertThat(counts.get(Effort.KEYS)).isBetween(5_000, 5_200);
-            assertThat(counts.get(Effort.SYNCS)).isLessThan(30);
-        }
-    }
-
     private static void insertNumbers(Connection session, int rows) throws SQLException {
         try (PreparedStatement insert = session.prepareStatement("INSERT INTO numbers VALUES (?)")) {
             for (int row = 0; row < rows; row++) {

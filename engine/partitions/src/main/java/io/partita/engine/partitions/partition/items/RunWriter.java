@@ -20,7 +20,7 @@ public record RunWriter(StagedWrites writes, Stager single) {
     private static final int MOST_BYTES = 4 << 20;
 
     private static final int FIRST_LOOKUP = 128;
-    private static final int LARGEST_LOOKUP = 1_024;
+    private static final int LARGEST_LOOKUP = 512;
 
     /** Stages one write, or nothing if it throws. */
     public interface Stager {
