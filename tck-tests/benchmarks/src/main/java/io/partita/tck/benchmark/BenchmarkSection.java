@@ -28,6 +28,8 @@ enum BenchmarkSection {
     PGBENCH,
     SYSBENCH,
     LOAD,
+    BULK,
+    IMPORTS,
     CLUSTER,
     READS,
     LOOKUPS,
@@ -91,6 +93,8 @@ enum BenchmarkSection {
             case PGBENCH -> new PgbenchRates(settings, report, directory).run();
             case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
             case LOAD -> new LoadAndReports(report, directory).run();
+            case BULK -> new BulkStatements(settings, report, directory).run();
+            case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
             case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));

@@ -80,17 +80,20 @@ final class BesideRelease {
     }
 
     private static Build load(String name, String classPath) throws ReflectiveOperationException, IOException {
+        return new Build(name, driver(classPath));
+    }
+
+    /** The driver of a build, in a class loader of its own. */
+    static Driver driver(String classPath) throws ReflectiveOperationException, IOException {
         List<URL> entries = new ArrayList<>();
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             entries.add(Path.of(entry).toUri().toURL());
         }
         ClassLoader loader = new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-        return new Build(
-                name,
-                loader.loadClass("io.partita.jdbc.PartitaDriver")
-                        .asSubclass(Driver.class)
-                        .getConstructor()
-                        .newInstance());
+        return loader.loadClass("io.partita.jdbc.PartitaDriver")
+                .asSubclass(Driver.class)
+                .getConstructor()
+                .newInstance();
     }
 
     private void compare(String title, List<Build> builds, boolean onDisk, Work work) throws Exception {

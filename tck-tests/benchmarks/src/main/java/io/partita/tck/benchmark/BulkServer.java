@@ -1,0 +1,61 @@
+package io.partita.tck.benchmark;
+
+import io.partita.tck.fixtures.FreePorts;
+import io.partita.tck.fixtures.ServingProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+
+/** A durable server with a heap of 512 MB and edition 2, whose processor time shows when it has finished its work. */
+record BulkServer(ServingProcess process, int port) implements AutoCloseable {
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    /** A server is idle if it takes less than this part of one core. */
+    private static final double IDLE = 0.06;
+
+    /** @param classPath of this build or of a release */
+    static BulkServer start(Path directory, String classPath) throws Exception {
+        int port = FreePorts.one();
+        // The launcher gives these to a server on few cores.
+        String[] tuning = Runtime.getRuntime().availableProcessors() > 4
+                ? new String[0]
+                : new String[] {"-XX:FreqInlineSize=100", "-XX:InlineSmallCode=700"};
+        return new BulkServer(
+                PgbenchRates.server(
+                                Files.createDirectories(directory),
+                                port,
+                                "--pg-property=scanPolicy=allow",
+                                "--pg-property=edition=2")
+                        .of(classPath)
+                        .start(tuning)
+                        .awaitReady(),
+                port);
+    }
+
+    Connection connect() throws SQLException {
+        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + port + "/partita", "loader", "");
+    }
+
+    double cpuSeconds() {
+        return process.cpuTime().toMillis() / 1e3;
+    }
+
+    /** Waits until it is idle, and returns the processor seconds that it has taken until then. */
+    double awaitIdle() throws InterruptedException {
+        double first = cpuSeconds();
+        double last;
+        do {
+            last = cpuSeconds();
+            Thread.sleep(LOOK.toMillis());
+        } while (cpuSeconds() - last > IDLE * LOOK.toMillis() / 1e3);
+        return last - first;
+    }
+
+    @Override
+    public void close() {
+        process.close();
+    }
+}
