@@ -1,5 +1,7 @@
 package io.partita.engine.consensus.encoding;
 
+import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -12,8 +14,11 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.command.ItemCommand;
+import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.Stamped;
 import io.partita.engine.partitions.command.TransactionCommand;
+import io.partita.engine.partitions.command.WriteRun;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.KeyRanges;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -36,6 +41,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +76,16 @@ final class RandomRecords {
         simple.put(Keyspace.class, this::keyspace);
         simple.put(StoreException.class, this::refusal);
         simple.put(Table.class, this::table);
+        simple.put(Publication.class, this::publication);
+        simple.put(
+                WriteRun.class, () -> new WriteRun(List.of(next(ItemCommand.class), next(ItemCommand.class)), false));
+        simple.put(
+                Result.Folded.class, () -> new Result.Folded(random.nextInt(1 << 20), random.nextBoolean(), number()));
+        simple.put(
+                Result.WrittenEach.Outcome.class,
+                () -> random.nextBoolean()
+                        ? new Result.WrittenEach.Outcome(next(Result.Written.class), null)
+                        : new Result.WrittenEach.Outcome(null, refusal()));
         simple.put(NodeRegistration.class, this::registration);
         simple.put(KeyRanges.class, () -> KeyRanges.of(List.of(next(KeyRange.class), next(KeyRange.class))));
     }
@@ -78,6 +94,16 @@ final class RandomRecords {
     private Item item() {
         Item item = values.item();
         return random.nextBoolean() ? item : ItemEncoding.decode(ItemEncoding.encode(item));
+    }
+
+    private Publication publication() {
+        String draft = ForkName.draftOf(new UUID(number(), number()));
+        String fork = new ForkName("orders", draft, random.nextInt(100)).text();
+        return new Publication(
+                draft,
+                List.of(
+                        new Publication.Replacement(random.nextBoolean() ? "orders" : null, number(), fork, "sales"),
+                        new Publication.Replacement("dropped", number(), null, "dropped")));
     }
 
     private long number() {
@@ -172,6 +198,7 @@ final class RandomRecords {
         Class<?> raw = (Class<?>) type;
         Supplier<?> supplier = simple.get(raw);
         if (supplier != null) {
+            made.add(raw);
             return supplier.get();
         } else if (raw.isSealed()) {
             return any(oneOf(choices(raw, depth)), depth);
