@@ -3,6 +3,7 @@ package io.partita.engine.consensus.encoding;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.CatalogCommand.CloseTables;
 import io.partita.engine.partitions.command.CatalogCommand.EndDraft;
 import io.partita.engine.partitions.command.CatalogCommand.EndMerge;
@@ -73,16 +74,23 @@ final class ForkCommandEncoding {
             case FORK_TABLE -> new ForkTable(reader.readString(), reader.readString());
             case MERGE_FORK -> new MergeFork(reader.readString(), reader.readString());
             case END_MERGE -> new EndMerge(reader.readString(), reader.readString());
-            case CLOSE_TABLES ->
-                new CloseTables(new Publication(
-                        reader.readString(),
-                        reader.readList(each -> new Publication.Replacement(
-                                name(each), each.readSignedLong(), name(each), each.readString()))));
+            case CLOSE_TABLES -> new CloseTables(readPublication(reader));
             case PUBLISH_FORKS -> new PublishForks(reader.readString(), reader.readSignedLong());
             case REOPEN_TABLES -> new ReopenTables(reader.readString(), reader.readSignedLong());
             case END_DRAFT -> new EndDraft(reader.readString());
             default -> throw reader.corrupt("no step of a draft is of the kind " + step);
         };
+    }
+
+    private static Publication readPublication(ByteReader reader) {
+        String draft = reader.readString();
+        List<Publication.Replacement> tables = reader.readList(
+                each -> new Publication.Replacement(name(each), each.readSignedLong(), name(each), each.readString()));
+        try {
+            return new Publication(draft, tables);
+        } catch (StoreException malformed) {
+            throw reader.corrupt("its publication is refused: " + malformed.getMessage());
+        }
     }
 
     private static @Nullable String name(ByteReader reader) {
