@@ -31,6 +31,7 @@ enum StoreKind {
     }
 
     /** The versions that a directory with such data can have, from the oldest on. */
+    @SuppressWarnings("EnumOrdinal") // The formats are declared from the oldest on.
     List<String> versionsOf(OrderedStore.Format format) {
         return raised.isEmpty() ? List.of(version) : raised.subList(format.ordinal(), raised.size());
     }

@@ -18,6 +18,7 @@ abstract class CopiedEntries implements OrderedStore.Entries {
     }
 
     /** Steps to the entry at an offset, and returns the offset behind it. */
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer has an array of its own.
     final int read(ByteBuffer bytes, int offset) {
         int keyEnd = offset + HEADER + bytes.getInt(offset);
         int end = keyEnd + bytes.getInt(offset + Integer.BYTES);

@@ -141,6 +141,7 @@ final class EntryBuffer {
     }
 
     /** The next bytes of a key, filled up with zeros, and how many the key has of them. */
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer has an array of its own.
     private long digit(long place, int depth) {
         ByteBuffer block = block(place);
         int length = Math.min(DIGIT_BYTES, block.getInt((int) place) - depth);
