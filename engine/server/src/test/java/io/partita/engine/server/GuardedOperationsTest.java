@@ -57,7 +57,8 @@ class GuardedOperationsTest {
                 if (lines.get(i).startsWith("> ")) {
                     String[] words = lines.get(i).split(" ", 3);
                     String target = words[1].contains(".") ? words[1] : VERSION + words[1];
-                    rows.add(new Row(target, words[2], !lines.get(i + 1).startsWith("User: ")));
+                    rows.add(new Row(
+                            target, words[2], !lines.get(i + 1).matches("User: .*|.* needs the permissions .*")));
                 }
             }
             return rows;

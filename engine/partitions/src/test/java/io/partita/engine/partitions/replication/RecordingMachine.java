@@ -1,9 +1,10 @@
 package io.partita.engine.partitions.replication;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.partitions.command.CatalogCommand.DropTable;
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -26,7 +27,7 @@ final class RecordingMachine implements StateMachine {
     CountDownLatch release = new CountDownLatch(0);
 
     static Command command(String name) {
-        return new DropTable(name);
+        return new ItemCommand.DeleteItem(name.getBytes(StandardCharsets.UTF_8), null, false);
     }
 
     @Override
@@ -36,7 +37,9 @@ final class RecordingMachine implements StateMachine {
 
     @Override
     public Result stage(long index, Command command) {
-        String name = command instanceof DropTable drop ? drop.table() : command.toString();
+        String name = command instanceof ItemCommand write
+                ? new String(write.storageKey(), StandardCharsets.UTF_8)
+                : command.toString();
         if (name.startsWith("bad")) {
             throw StoreException.validation(name);
         }

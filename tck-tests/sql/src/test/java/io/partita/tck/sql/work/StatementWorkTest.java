@@ -125,4 +125,23 @@ final class StatementWorkTest {
             assertThat(insert.executeBatch()).containsOnly(1);
         }
     }
+
+    @Test
+    void aLoadInADraftLooksUpAndStoresEachRowOnce() throws Exception {
+        try (CountedServer server = new CountedServer();
+                Connection session = server.connect("execution=server&silenceTimeout=60&edition=2");
+                Statement statement = session.createStatement()) {
+            statement.execute("CREATE TABLE numbers (n INT PRIMARY KEY)");
+            server.takeCounts();
+            session.setAutoCommit(false);
+            statement.execute("COMMENT ON TABLE numbers IS 'loaded'");
+            insertNumbers(session, 5_000);
+            session.commit();
+
+            Map<Effort, Integer> counts = server.takeCounts();
+            assertThat(counts.get(Effort.LOOKUPS)).isBetween(5_000, 5_200);
+            assertThat(counts.get(Effort.KEYS)).isBetween(5_000, 5_200);
+            assertThat(counts.get(Effort.SYNCS)).isLessThan(30);
+        }
+    }
 }
