@@ -234,6 +234,12 @@ public final class DirectConnection implements AutoCloseable {
         return local == null ? 0 : local.heapBytes();
     }
 
+    /** The size of the transaction's temporary file. Any thread may ask. */
+    public long spilledBytes() {
+        LocalTransaction local = transactions.local();
+        return local == null ? 0 : local.spilledBytes();
+    }
+
     @Override
     public void close() throws SQLException {
         connection.close();

@@ -331,7 +331,7 @@ public final class QueryLoop implements AutoCloseable {
     }
 
     public long spilledBytes() {
-        return objects.spilledBytes();
+        return objects.spilledBytes() + session.connection().spilledBytes();
     }
 
     @Override

@@ -106,9 +106,14 @@ public final class StatementBinder {
             return new LockingQueryBinder(binding, locking).bind();
         } else if (statement instanceof Statement.LockTables lock) {
             LockMode mode = LockMode.valueOf(lock.mode().replace(' ', '_'));
+            // These meet a draft in the queue of the lock. The others first wait for any change of the table.
+            boolean onlyQueues = !lock.waits() || mode == LockMode.ROW_SHARE;
             return planned(new Plan.LockingTables(
                     lock.tables().stream()
-                            .map(name -> new Lock(binding.table(name).name(), null, mode))
+                            .map(name -> new Lock(
+                                    (onlyQueues ? binding.catalog().table(name) : binding.table(name)).name(),
+                                    null,
+                                    mode))
                             .toList(),
                     lock.waits()));
         } else if (statement instanceof Statement.ExistsCheck check) {

@@ -1,8 +1,11 @@
 package io.partita.engine.server.access;
 
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.system.SystemTable;
+import io.partita.engine.api.system.TemporarySchema;
 import io.partita.engine.server.call.Permission;
 import io.partita.engine.server.call.Resources;
 import io.partita.engine.server.error.ErrorType;
@@ -72,16 +75,36 @@ final class SystemItemRights {
             return Right.BY_POLICY;
         }
         boolean isLock = table.endsWith(LOCKS);
+        String prefix = table.substring(0, table.length() - (isLock ? LOCKS : SEQUENCES).length());
+        if (!isLock && store.catalogWatch().isInProcess() && store.knownDefinition(table) == null) {
+            provideSequences(prefix, own);
+        }
         List<String> keys = Objects.requireNonNullElse(access.values(ConditionKey.LEADING_KEYS), List.of());
         if (isLock && keys.isEmpty() && store.catalogWatch().isInProcess() && store.knownDefinition(table) == null) {
             // Without the table, the key of an item is unknown. The driver creates it after this answer.
             throw new ServiceException(ErrorType.RESOURCE_NOT_FOUND, "Requested resource not found");
         }
-        String prefix = table.substring(0, table.length() - (isLock ? LOCKS : SEQUENCES).length());
         return keys.stream()
                 .map(key -> isLock ? ofLock(prefix, key, own) : ofSequence(prefix, key, own))
                 .min(Comparator.naturalOrder())
                 .orElse(Right.BY_POLICY);
+    }
+
+    /** A temporary table may have the first sequence. Its user gets the table of sequences, but no right to choose how that is defined. */
+    private void provideSequences(String prefix, Permission own) {
+        Access creation = Access.of(Action.CREATE_TABLE, resources.table(prefix + SEQUENCES));
+        String mark = prefix + TemporarySchema.of("", 0).mark();
+        try {
+            if (!own.allows(creation)
+                    && !own.denies(creation)
+                    && own.allows(Access.of(Action.CREATE_TABLE, resources.table(mark)))) {
+                store.createTable(SystemTable.SEQUENCES.definition().withName(prefix + SEQUENCES));
+            }
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.RESOURCE_IN_USE) {
+                throw failure;
+            }
+        }
     }
 
     /** The id of a lock has only a digest of its key, so a user of some rows could lock the others too. */
@@ -92,6 +115,13 @@ final class SystemItemRights {
 
     /** A schema record can claim any sequence, so a claim gives a right only if the sequence bears the name of the table. */
     private Right ofSequence(String prefix, String name, Permission own) {
+        TemporarySchema schema = TemporarySchema.in(name);
+        if (schema != null
+                && name.startsWith(schema.prefix())
+                && !own.hidesTemporary(name)
+                && ofTable(prefix + schema.mark(), own) == Right.GIVEN) {
+            return Right.GIVEN;
+        }
         List<SequenceOwners.Use> uses = sequences.of(prefix, name);
         List<String> owners = uses.stream()
                 .filter(SequenceOwners.Use::isOwner)

@@ -1,5 +1,7 @@
 package io.partita.planner.execute.schema.draft;
 
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.request.BatchGetRequest;
@@ -13,6 +15,7 @@ import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.api.request.SnapshotRequest;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.planner.execute.write.transaction.ItemId;
 import java.util.HashMap;
@@ -66,10 +69,20 @@ final class DraftReads {
                 ? null
                 : snapshots.getOrDefault(snapshot.id(), Map.of()).get(table);
         String stored = frozen == null ? tables.forReading(table) : frozen;
-        return stored == null
-                ? none
-                : tables.forks.ask(
-                        () -> reading.apply(stored, tables.state().tables().containsKey(table)));
+        try {
+            return stored == null
+                    ? none
+                    : tables.forks.ask(
+                            () -> reading.apply(stored, tables.state().tables().containsKey(table)));
+        } catch (StoreException failure) {
+            throw frozen != null && !frozen.equals(table) && failure.code() == ErrorCode.RESOURCE_NOT_FOUND
+                    ? new StoreException(
+                            ErrorCode.SNAPSHOT_GONE,
+                            "The rows of \"" + StoredNames.shown(table)
+                                    + "\" were rolled back, truncated or dropped while they were being read",
+                            failure)
+                    : failure;
+        }
     }
 
     GetResponse get(GetRequest request) {

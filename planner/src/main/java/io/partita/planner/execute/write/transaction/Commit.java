@@ -189,7 +189,9 @@ public final class Commit {
             if (whole != null) {
                 commit(store, whole, pause);
             }
-            Objects.requireNonNull(locks).items().committed();
+            if (locks != null) {
+                locks.items().committed();
+            }
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.ACCESS_DENIED && lesser != null) {
                 lesser.get().decide(store, withDraft, pause);

@@ -10,6 +10,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -78,7 +79,7 @@ class BesideDraftsTest {
     }
 
     private Client patient() throws SQLException {
-        return connect("edition=2&dialect=postgresql&lockTimeout=200");
+        return connect("edition=2&dialect=postgresql&lockTimeout=90");
     }
 
     /** Returns the first column of the last statement. */
@@ -227,7 +228,7 @@ class BesideDraftsTest {
         run(one, "BEGIN; LOCK TABLE u; CREATE TABLE c AS SELECT * FROM u");
         assertThat(outcome(connect("edition=2&lockTimeout=0"), "INSERT INTO u (id) VALUES (1)"))
                 .isEqualTo("55P03");
-        Client other = connect("edition=2&lockTimeout=200");
+        Client other = connect("edition=2&lockTimeout=90");
         Future<String> insert = threads.submit(() -> run(other, "INSERT INTO u (id) VALUES (2)"));
         Eventually.holds(() -> assertThat(isOtherWaiting(hasty)).isTrue());
         run(one, "DROP TABLE u; ALTER TABLE c RENAME TO u; COMMIT");
@@ -258,13 +259,22 @@ class BesideDraftsTest {
     BEGIN | UPDATE u SET pad = REPEAT('y', 2000); ROLLBACK
     BEGIN | DELETE FROM u WHERE id > 9; CREATE INDEX ON u (id); COMMIT
     BEGIN; ALTER TABLE u ADD z INT | COMMIT
+    BEGIN; ALTER TABLE u ADD z INT | SAVEPOINT s; DELETE FROM u; ALTER TABLE u ADD a INT; ROLLBACK TO s; COMMIT
+    BEGIN; ALTER TABLE u ADD z INT | INDEXES; COMMIT
+    BEGIN; INDEXES | INDEXES
     BEGIN ISOLATION LEVEL REPEATABLE READ; DROP TABLE u; CREATE TABLE u (id INT PRIMARY KEY, pad TEXT) | COMMIT
     """)
     void aResultSetOfItsOwnRowsOutlastsTheTransaction(String before, String after) throws SQLException {
-        run(one, before + "; INSERT INTO u SELECT i, REPEAT('x', 9000) FROM generate_series(1, 600) g (i)");
+        String indexes = String.join(
+                "; ",
+                Collections.nCopies(5, "UPDATE u SET pad = '' WHERE id = 600; CREATE INDEX i ON u (id); DROP INDEX i"));
+        run(
+                one,
+                before.replace("INDEXES", indexes)
+                        + "; INSERT INTO u SELECT i, REPEAT('x', 9000) FROM generate_series(1, 600) g (i)");
         try (Statement reader = one.statement().getConnection().createStatement();
                 ResultSet rows = reader.executeQuery("SELECT id, pad FROM u ORDER BY id")) {
-            run(one, after);
+            run(one, after.replace("INDEXES", indexes));
             int count = 0;
             while (rows.next()) {
                 assertThat(rows.getInt(1)).isEqualTo(++count);
@@ -272,6 +282,24 @@ class BesideDraftsTest {
             }
             assertThat(count).isEqualTo(600);
         }
+    }
+
+    @Test
+    void aDefinitionOfEdition1CommitsADraftAndKeepsItsLocks() throws SQLException {
+        run(one, "BEGIN; LOCK TABLE u; " + LOAD + "; SET partita.edition = 1; CREATE TABLE c (n INT)");
+        assertThat(run(hasty, "SELECT COUNT(*) FROM kids")).isEqualTo("1500");
+        assertThat(outcome(hasty, "INSERT INTO u VALUES (1)")).isEqualTo("55P03");
+    }
+
+    @Test
+    void aLargeDeleteOfParentsKeepsTheWritersOfItsChildrenWaiting() throws SQLException {
+        run(
+                one,
+                "ALTER TABLE kids ADD code INT UNIQUE; INSERT INTO t SELECT i FROM generate_series(4, 1500) g (i); INSERT INTO kids VALUES (1, 1, 1), (2, 9, 2)");
+        run(one, "BEGIN; DELETE FROM kids WHERE id = 2; DELETE FROM t WHERE id > 1");
+        assertThat(outcome(hasty, "UPDATE kids SET code = 3 WHERE id = 1")).isEqualTo("55P03");
+        run(one, "COMMIT");
+        assertThat(run(hasty, "UPDATE kids SET code = 2 RETURNING id")).isEqualTo("1");
     }
 
     @Test

@@ -52,12 +52,15 @@ public final class Installation implements AutoCloseable {
      * @param policies the statements of the policy of each further user
      */
     Installation(String release, Path directory, Map<String, String> policies) throws Exception {
+        this(release, directory, policies, "--memory");
+    }
+
+    /** The same with the option that says where its data are. */
+    Installation(String release, Path directory, Map<String, String> policies, String storage) throws Exception {
         this.directory = Files.createDirectories(directory);
         String credentials = "--credentials=" + directory.resolve("credentials");
         server = new ServingProcess(
-                port,
-                directory.resolve("log"),
-                List.of("server", "--memory", credentials, "--pg-port=" + postgresqlPort));
+                port, directory.resolve("log"), List.of("server", storage, credentials, "--pg-port=" + postgresqlPort));
         // The loader stays open, because the threads of a driver outlive its connections.
         classes = release.isEmpty()
                 ? getClass().getClassLoader()

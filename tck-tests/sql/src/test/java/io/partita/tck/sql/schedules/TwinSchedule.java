@@ -207,6 +207,11 @@ final class TwinSchedule {
         }
 
         private void execute(Kind kind, String table, String text) throws SQLException {
+            if (text.startsWith("TRUNCATE")) {
+                // PostgreSQL truncates no table that a cursor reads.
+                fetch(Integer.MAX_VALUE);
+                other().fetch(Integer.MAX_VALUE);
+            }
             log.add(name + ": " + text);
             quietly("SAVEPOINT step");
             List<String> expected = ask(twins.postgresql(), text);
