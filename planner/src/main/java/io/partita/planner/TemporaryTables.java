@@ -22,6 +22,8 @@ import io.partita.planner.model.session.SessionOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +39,8 @@ public final class TemporaryTables {
     private volatile @Nullable TemporarySchema schema;
     private volatile String owner = "";
 
-    /** Whether a table may have an {@link OnCommit} that does something. */
-    private volatile boolean hasActions;
+    /** The names under which a table may have an {@link OnCommit} that does something. A listing would need a further right. */
+    private final Set<String> withActions = ConcurrentHashMap.newKeySet();
 
     private volatile boolean areActionsDue;
 
@@ -126,12 +128,17 @@ public final class TemporaryTables {
                     QueryErrorCode.WRONG_STATE,
                     "the statement was prepared while the connection was read-only; prepare it again");
         } else if (created != null && OnCommit.of(created) != OnCommit.PRESERVE_ROWS) {
-            hasActions = true;
+            withActions.add(created.name());
+        } else if (plan instanceof Plan.InOrder several) {
+            several.plans().forEach(this::note);
+        } else if (plan instanceof Plan.ChangingTable changing
+                && withActions.contains(changing.before().name())) {
+            withActions.add(changing.after().name());
         }
     }
 
     public void endTransaction() {
-        if (hasActions) {
+        if (!withActions.isEmpty()) {
             areActionsDue = true;
         }
     }
@@ -143,8 +150,8 @@ public final class TemporaryTables {
         }
         SessionOptions options = SessionOptions.DEFAULT.withTemporarySchema(prefix());
         SqlCatalog catalog = engine.catalog().with(options);
-        Map<OnCommit, String> tables = catalog.tableNames().stream()
-                .filter(StoredNames::isTemporary)
+        Map<OnCommit, String> tables = withActions.stream()
+                .filter(catalog::hasTable)
                 .collect(Collectors.groupingBy(
                         name -> OnCommit.of(catalog.table(name).definition()),
                         Collectors.joining("\", \"", "\"", "\"")));
@@ -153,7 +160,8 @@ public final class TemporaryTables {
                         Stream.ofNullable(tables.get(OnCommit.DELETE_ROWS)).map("TRUNCATE "::concat))
                 .forEach(statement ->
                         engine.prepare(statement + " CASCADE", options).execute(List.of(), Execution.of(options)));
-        hasActions = tables.containsKey(OnCommit.DELETE_ROWS);
+        withActions.removeIf(name ->
+                !catalog.hasTable(name) || OnCommit.of(catalog.table(name).definition()) != OnCommit.DELETE_ROWS);
         areActionsDue = false;
     }
 
@@ -164,7 +172,7 @@ public final class TemporaryTables {
             return;
         }
         schema = null;
-        hasActions = false;
+        withActions.clear();
         areActionsDue = false;
         engine.transactions().locks().forget(renewal);
         try {

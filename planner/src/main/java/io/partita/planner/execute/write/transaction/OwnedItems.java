@@ -6,6 +6,8 @@ import io.partita.engine.api.expression.KeyCondition;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.Consumed;
 import io.partita.engine.api.request.TransactionLimit;
 import io.partita.engine.api.request.WriteRequest;
@@ -20,8 +22,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +129,30 @@ public final class OwnedItems extends CurrentItems {
         if (items.stream().allMatch(visitor)) {
             forEachStored(table, schema, range, own::contains, visitor);
         }
+    }
+
+    /** A new child waits for the lock of its parent. That row cannot go meanwhile, so it is not read again. */
+    @Override
+    public boolean lock(Stream<Lock> locks) {
+        if (outer.locksMoreParents()) {
+            List<Lock> parents =
+                    locks.filter(lock -> lock.mode() == LockMode.FOR_KEY_SHARE).toList();
+            if (!parents.isEmpty()) {
+                outer.lock(parents);
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public @Nullable Item findLocked(
+            Function<Function<ItemId, @Nullable Item>, @Nullable Item> search,
+            Function<@Nullable Item, List<Lock>> locks) {
+        Item found = search.apply(this::read);
+        if (found != null && outer.locksMoreParents()) {
+            lock(locks.apply(found).stream());
+        }
+        return found;
     }
 
     @Override

@@ -816,9 +816,13 @@ public final class Transaction implements TableQueue.Waiter {
                                 writer, () -> Execution.of(Objects.requireNonNull(lockingOptions))));
     }
 
+    boolean locksMoreParents() {
+        return locksWrites() && locks().mark() <= MANY;
+    }
+
     private List<Lock> besideDraft(List<Lock> rows) {
         Set<String> owned = owned();
-        boolean hasMany = locks().mark() > MANY;
+        boolean hasMany = !locksMoreParents();
         return rows.stream()
                 .filter(row -> !owned.contains(row.table()) && !(hasMany && row.mode() == LockMode.FOR_KEY_SHARE))
                 .toList();

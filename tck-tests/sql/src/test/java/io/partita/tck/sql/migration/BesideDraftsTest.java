@@ -286,7 +286,8 @@ class BesideDraftsTest {
 
     @Test
     void aDefinitionOfEdition1CommitsADraftAndKeepsItsLocks() throws SQLException {
-        run(one, "BEGIN; LOCK TABLE u; " + LOAD + "; SET partita.edition = 1; CREATE TABLE c (n INT)");
+        one.statement().getConnection().setAutoCommit(false);
+        run(one, "LOCK TABLE u; " + LOAD + "; SET partita.edition = 1; CREATE TABLE c (n INT)");
         assertThat(run(hasty, "SELECT COUNT(*) FROM kids")).isEqualTo("1500");
         assertThat(outcome(hasty, "INSERT INTO u VALUES (1)")).isEqualTo("55P03");
     }
@@ -300,6 +301,18 @@ class BesideDraftsTest {
         assertThat(outcome(hasty, "UPDATE kids SET code = 3 WHERE id = 1")).isEqualTo("55P03");
         run(one, "COMMIT");
         assertThat(run(hasty, "UPDATE kids SET code = 2 RETURNING id")).isEqualTo("1");
+    }
+
+    @Test
+    void onCommitFollowsARenamedTable() throws SQLException {
+        run(
+                one,
+                "BEGIN; CREATE TEMP TABLE a (x INT) ON COMMIT DELETE ROWS; ALTER TABLE a RENAME TO b; INSERT INTO b VALUES (1); COMMIT");
+        run(
+                one,
+                "BEGIN; CREATE TEMP TABLE a (x INT) ON COMMIT DROP; ALTER TABLE a RENAME TO c; INSERT INTO b VALUES (1); COMMIT");
+        assertThat(run(one, "SELECT x FROM b")).isEmpty();
+        assertThat(outcome(one, "SELECT x FROM c")).isEqualTo("42P01");
     }
 
     @Test
