@@ -280,13 +280,16 @@ public final class Draft implements AutoCloseable {
                     .map(TableRules.GuardTable::name);
         }
 
-        /** The table whose guards have this name, or else the name itself. */
+        /** The table whose guards have this name, or else the name itself. A renamed one is found as the child of an owned table. */
         private String ownerOf(String name) {
             return !GuardOwners.isGuardTable(name)
                     ? name
                     : Stream.concat(
                                     Stream.of(GuardOwners.namesake(name)),
-                                    Stream.of(store).flatMap(all -> all.listTables().stream()))
+                                    names().stream()
+                                            .filter(engine.catalog()::hasTable)
+                                            .flatMap(parent ->
+                                                    engine.catalog().table(parent).rules().referrers().stream()))
                             .filter(table -> hasGuards(table, name))
                             .findFirst()
                             .orElse(name);

@@ -5,6 +5,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.restore.RestoreMark;
+import io.partita.engine.api.system.StoredNames;
 import io.partita.engine.api.table.ColumnDefault;
 import io.partita.engine.api.table.ColumnDefinition;
 import io.partita.engine.api.table.TableDefinition;
@@ -208,6 +209,7 @@ final class TableLifecycle {
     /** A table that release 0.3.0 has restored over the protocol draws from the sequence of its source. */
     private boolean isShared(String sequence) {
         return store.capabilities().tableChanges()
+                && !StoredNames.isTemporary(sequence)
                 && catalog.tableNames().stream().anyMatch(other -> draws(other, sequence));
     }
 

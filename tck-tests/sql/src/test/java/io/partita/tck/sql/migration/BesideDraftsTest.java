@@ -297,10 +297,10 @@ class BesideDraftsTest {
         run(
                 one,
                 "ALTER TABLE kids ADD code INT UNIQUE; INSERT INTO t SELECT i FROM generate_series(4, 1500) g (i); INSERT INTO kids VALUES (1, 1, 1), (2, 9, 2)");
-        run(one, "BEGIN; DELETE FROM kids WHERE id = 2; DELETE FROM t WHERE id > 1");
-        assertThat(outcome(hasty, "UPDATE kids SET code = 3 WHERE id = 1")).isEqualTo("55P03");
+        run(one, "ALTER TABLE kids RENAME TO young; BEGIN; DELETE FROM young WHERE id = 2; DELETE FROM t WHERE id > 1");
+        assertThat(outcome(hasty, "UPDATE young SET code = 3 WHERE id = 1")).isEqualTo("55P03");
         run(one, "COMMIT");
-        assertThat(run(hasty, "UPDATE kids SET code = 2 RETURNING id")).isEqualTo("1");
+        assertThat(run(hasty, "UPDATE young SET code = 2 RETURNING id")).isEqualTo("1");
     }
 
     @Test
