@@ -204,9 +204,9 @@ public final class LocalTransaction implements SessionTransaction {
 
     /** Whether a batch is large and the draft has its table, or belongs to a load that no commit could take. */
     private boolean skipsBuffer(PreparedQuery query, int entries, Execution execution) {
-        boolean isLarge = draft != null && draft.owns(query.lastPlan())
+        boolean isLarge = (draft != null && draft.owns(query.lastPlan()))
                 ? Math.max(entries, execution.loadRows()) >= DIRECT_ENTRIES
-                : execution.loadRows() >= DIRECT_ENTRIES && execution.loadRows() > fittingRows(query, execution);
+                : (execution.loadRows() >= DIRECT_ENTRIES && execution.loadRows() > fittingRows(query, execution));
         return isLarge
                 && query.plan() instanceof Plan.Writing writing
                 && PlanExecutor.isSentTogether(writing.write())

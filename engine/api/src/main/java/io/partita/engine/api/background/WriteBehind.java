@@ -18,7 +18,7 @@ public final class WriteBehind<T> implements AutoCloseable {
     private final Writer<T> writer;
     private List<T> batch = new ArrayList<>();
     private long bytes;
-    private @Nullable Task underWay;
+    private @Nullable BatchTask underWay;
 
     /** Writes a batch on any thread, and returns what the caller's thread has to do before the next batch is written. */
     public interface Writer<T> {
@@ -43,7 +43,7 @@ public final class WriteBehind<T> implements AutoCloseable {
         batch.add(row);
         bytes += rowBytes;
         if (batch.size() >= batchRows || bytes >= BATCH_BYTES) {
-            underWay = new Task(take());
+            underWay = new BatchTask(take());
             try {
                 executor.execute(underWay);
             } catch (RejectedExecutionException closing) {
@@ -69,7 +69,7 @@ public final class WriteBehind<T> implements AutoCloseable {
     }
 
     private void finishLast() {
-        Task last = underWay;
+        BatchTask last = underWay;
         underWay = null;
         if (last != null) {
             last.run();
@@ -80,19 +80,19 @@ public final class WriteBehind<T> implements AutoCloseable {
     /** Drops what has not been begun, and waits for the batch that has, so that no write comes after a rollback. */
     @Override
     public void close() {
-        Task last = underWay;
+        BatchTask last = underWay;
         underWay = null;
         if (last != null && last.isTaken.getAndSet(true)) {
             Runnable unused = last.await();
         }
     }
 
-    private final class Task implements Runnable {
+    private final class BatchTask implements Runnable {
         private final List<T> rows;
         private final AtomicBoolean isTaken = new AtomicBoolean();
         private final CompletableFuture<Runnable> sequel = new CompletableFuture<>();
 
-        Task(List<T> rows) {
+        BatchTask(List<T> rows) {
             this.rows = rows;
         }
 

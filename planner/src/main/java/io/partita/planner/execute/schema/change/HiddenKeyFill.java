@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, List<String> attributes) {
 
-    private record Change(PrimaryKey key, Update update, WriteOptions asRead) {}
+    private record KeyUpdate(PrimaryKey key, Update update, WriteOptions asRead) {}
 
     /** Fills all rows. The next keys are computed while a page is written. */
     void run() {
@@ -43,16 +43,16 @@ record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, 
         write(changes(page));
     }
 
-    private List<Change> changes(List<Item> page) {
+    private List<KeyUpdate> changes(List<Item> page) {
         Set<String> sources = new TreeSet<>();
         attributes.forEach(
                 name -> sources.addAll(target.rowRules().packed().get(name).attributes()));
         KeySchema key = target.definition().key();
-        List<Change> changes = new ArrayList<>();
+        List<KeyUpdate> changes = new ArrayList<>();
         for (Item row : attributes.isEmpty() ? List.<Item>of() : page) {
             Update update = update(row);
             if (!update.actions().isEmpty()) {
-                changes.add(new Change(
+                changes.add(new KeyUpdate(
                         KeyValues.of(key, row),
                         update,
                         new WriteOptions(MergedWrite.asRead(key, row, sources), ReturnValues.NONE, true)));
@@ -61,7 +61,7 @@ record HiddenKeyFill(ChangeContext context, ChangeLease lease, SqlTable target, 
         return changes;
     }
 
-    private void write(List<Change> changes) {
+    private void write(List<KeyUpdate> changes) {
         if (changes.isEmpty()) {
             return;
         }

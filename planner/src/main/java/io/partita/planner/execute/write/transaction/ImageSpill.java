@@ -2,7 +2,7 @@ package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.planner.execute.access.ReadState;
-import io.partita.planner.execute.query.spill.ItemFile;
+import io.partita.planner.execute.query.spill.ImageFile;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.SessionOptions;
@@ -19,7 +19,7 @@ final class ImageSpill {
     private static final int SMALL_UPDATE_BYTES = 1_024;
 
     private final SessionOptions options;
-    private volatile @Nullable ItemFile file;
+    private volatile @Nullable ImageFile file;
     private boolean isFull;
     private boolean isReleased;
 
@@ -32,7 +32,7 @@ final class ImageSpill {
     }
 
     long bytes() {
-        ItemFile open = file;
+        ImageFile open = file;
         return open == null ? 0 : open.bytes();
     }
 
@@ -46,17 +46,17 @@ final class ImageSpill {
         if (isFull || isReleased) {
             return null;
         }
-        ItemFile open = file == null ? new ItemFile(options) : file;
+        ImageFile open = file == null ? new ImageFile(options) : file;
         file = open;
         boolean isLarge = item.onlyWrite() instanceof WriteRequest.UpdateItem update
                 && update.writtenBytes() > SMALL_UPDATE_BYTES;
         try {
             return (isLarge ? item.showing(SeenAttributes.NONE) : item)
-                    .withImages(image -> ItemFile.holds(image)
+                    .withImages(image -> ImageFile.holds(image)
                             ? image
                             : Stream.ofNullable(old)
                                     .flatMap(known -> Stream.of(known.before(), known.after()))
-                                    .filter(filed -> ItemFile.holds(filed) && filed.equals(image))
+                                    .filter(filed -> ImageFile.holds(filed) && filed.equals(image))
                                     .findFirst()
                                     .orElseGet(() -> open.add(image, keys)));
         } catch (QueryException failure) {
@@ -70,7 +70,7 @@ final class ImageSpill {
 
     /** Returns a state that keeps the file until it is closed, for a cursor that may outlast the transaction. */
     synchronized ReadState keptBy(ReadState state) {
-        ItemFile open = file;
+        ImageFile open = file;
         if (open == null || isReleased) {
             return state;
         }
@@ -80,7 +80,7 @@ final class ImageSpill {
 
     /** Ends the transaction's use of the file. A second call does nothing. */
     synchronized void release() {
-        ItemFile open = isReleased ? null : file;
+        ImageFile open = isReleased ? null : file;
         isReleased = true;
         if (open != null) {
             open.release();

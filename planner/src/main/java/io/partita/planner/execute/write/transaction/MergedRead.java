@@ -11,7 +11,7 @@ import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.planner.execute.access.KeyValues;
-import io.partita.planner.execute.query.spill.ItemFile;
+import io.partita.planner.execute.query.spill.ImageFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -115,8 +115,8 @@ record MergedRead(
                     return cut();
                 } else if (isOwnNext()) {
                     loadedBytes +=
-                            ItemFile.holds(own.get(nextOwn)) ? own.get(nextOwn).sizeBytes() : 0;
-                    Item item = ItemFile.loaded(own.get(nextOwn++));
+                            ImageFile.holds(own.get(nextOwn)) ? own.get(nextOwn).sizeBytes() : 0;
+                    Item item = ImageFile.loaded(own.get(nextOwn++));
                     if (filter == null || filter.test(item)) {
                         add(item);
                     }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnedItems extends CurrentItems {
     private final Transaction part;
     private final Transaction outer;
-    private final Map<ItemId, Written> written = new HashMap<>();
+    private final Map<ItemId, LastWrite> written = new HashMap<>();
     private final Map<String, List<WriteRequest>> requests = new LinkedHashMap<>();
 
     /** The written items that have a sort key, by table and partition key. */
@@ -43,7 +43,7 @@ public final class OwnedItems extends CurrentItems {
 
     private long bytes;
 
-    private record Written(WriteRequest last, @Nullable Item after) {}
+    private record LastWrite(WriteRequest last, @Nullable Item after) {}
 
     /** Says that the rows depend on a table that other clients may still write, or entail too many writes. */
     public static final class NeedsTransaction extends RuntimeException {
@@ -79,7 +79,7 @@ public final class OwnedItems extends CurrentItems {
 
     @Override
     public @Nullable Item read(ItemId id) {
-        Written known = written.get(id);
+        LastWrite known = written.get(id);
         return known == null ? super.read(id) : known.after();
     }
 
@@ -93,7 +93,7 @@ public final class OwnedItems extends CurrentItems {
             throw StoreException.conditionFailed(request.options().returnItemOnFailure() ? before : null);
         }
         Item after = evaluation.after(before);
-        Written earlier = written.put(id, new Written(request, after));
+        LastWrite earlier = written.put(id, new LastWrite(request, after));
         if (earlier == null && id.key().sort() != null) {
             collections
                     .computeIfAbsent(collection(id.table(), id.key().partition()), first -> new ArrayList<>(1))

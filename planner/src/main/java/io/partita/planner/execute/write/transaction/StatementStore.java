@@ -35,7 +35,7 @@ import io.partita.engine.api.table.TimeToLive;
 import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.execute.access.TableHandle;
 import io.partita.planner.execute.access.UndoingStore;
-import io.partita.planner.execute.query.spill.ItemFile;
+import io.partita.planner.execute.query.spill.ImageFile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -149,7 +149,7 @@ final class StatementStore implements UndoingStore {
     /** The item of which {@link #isKept} is true; what is shown of it is checked when the transaction commits. */
     private @Nullable Item kept(ItemId id, SeenAttributes attributes, StoredItems stored) {
         TrackedItem own = before.get(id);
-        Item item = own != null && own.isWritten() ? ItemFile.loaded(own.after()) : repeated(id, stored);
+        Item item = own != null && own.isWritten() ? ImageFile.loaded(own.after()) : repeated(id, stored);
         transaction.show(id, attributes);
         return item;
     }

@@ -2,7 +2,7 @@ package io.partita.planner.execute.write.transaction;
 
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.query.spill.ItemFile;
+import io.partita.planner.execute.query.spill.ImageFile;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -111,7 +111,7 @@ record TrackedItem(
 
     /** The same with its images in memory. */
     TrackedItem loaded() {
-        return ItemFile.holds(before) || ItemFile.holds(after) ? withImages(ItemFile::loaded) : this;
+        return ImageFile.holds(before) || ImageFile.holds(after) ? withImages(ImageFile::loaded) : this;
     }
 
     /** What is left of it when all its writes are taken back. */

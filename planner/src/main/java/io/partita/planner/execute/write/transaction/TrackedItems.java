@@ -6,7 +6,7 @@ import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.planner.execute.query.memory.HeapSize;
-import io.partita.planner.execute.query.spill.ItemFile;
+import io.partita.planner.execute.query.spill.ImageFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ record TrackedItems(
                         item,
                         number,
                         heapOfBefore,
-                        after == null && !ItemFile.holds(before) ? item.sizeBytes() : heapOfBefore);
+                        after == null && !ImageFile.holds(before) ? item.sizeBytes() : heapOfBefore);
             }
             return new Entry(
                     item,
@@ -92,7 +92,7 @@ record TrackedItems(
         }
 
         private static long heapOf(Item image) {
-            return ItemFile.holds(image) ? FILED_HEAP : HeapSize.of(image);
+            return ImageFile.holds(image) ? FILED_HEAP : HeapSize.of(image);
         }
 
         long heapBytes() {

@@ -15,12 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A temporary file of items that are read singly. It ends with its last user. Safe for any number of threads. */
-public final class ItemFile {
+public final class ImageFile {
     private final SpillFile file;
     private final Execution account;
 
     /** A file with one user. It outlasts the running statement, so no time-out of that applies. */
-    public ItemFile(SessionOptions options) {
+    public ImageFile(SessionOptions options) {
         this.account = CallLimit.none().apply(() -> Execution.of(options));
         this.file = new SpillFile(account);
         file.retain();
