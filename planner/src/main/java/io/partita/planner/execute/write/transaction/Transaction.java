@@ -655,7 +655,7 @@ public final class Transaction implements TableQueue.Waiter {
     boolean defer(DeferredCheck check, long bytes) {
         Transaction keeper = Objects.requireNonNullElse(outer, this);
         Parts running = keeper.parts;
-        boolean canWait = outer == null || (running != null && running.isBatch())
+        boolean canWait = (outer == null || (running != null && running.isBatch()))
                 ? keeper.takesStatements && keeper.deferred.defers(check.key())
                 : keeper.deferred.bytes() < keeper.maxHeapBytes;
         if (canWait) {
