@@ -203,6 +203,20 @@ public final class Draft implements AutoCloseable {
         }
     }
 
+    /** Without snapshots, no commit can check the ranges that a SERIALIZABLE transaction reads. So the draft takes the tables of a statement. */
+    public void takeUnlessChecked(PreparedQuery query, Execution execution) {
+        if (transaction.checksReads()
+                && !execution
+                        .options()
+                        .transactions()
+                        .hasSnapshots(shared.catalog().capabilities())) {
+            undoing(execution, () -> {
+                query.usedTables().stream().filter(owned::mayTake).forEach(owned::take);
+                return query;
+            });
+        }
+    }
+
     /** Does what {@link OwnedTables#relieve} says. */
     public boolean relieve(Execution execution) {
         int before = transaction.size();
@@ -333,6 +347,7 @@ public final class Draft implements AutoCloseable {
         try {
             return undoing(inner, () -> {
                 written(query.lastPlan()).forEach(owned::take);
+                takeUnlessChecked(query.in(engine), inner);
                 transaction.beginParts(query.source().text(), false, execution);
                 PreparedQuery own = query.in(engine);
                 Outcome outcome = own.execute(parameters, inner);

@@ -40,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -182,6 +183,10 @@ public final class PreparedQuery {
 
     public Plan plan() {
         return current().plan();
+    }
+
+    Set<String> usedTables() {
+        return current().definitions().tableNames();
     }
 
     /** The plan as EXPLAIN prints it, with the parameters in their places. */

@@ -152,7 +152,9 @@ public final class LocalTransaction implements SessionTransaction {
             known.flush(execution);
         }
         known.admit(execution);
-        return query.in(known.engine());
+        PreparedQuery own = query.in(known.engine());
+        known.takeUnlessChecked(own, execution);
+        return own;
     }
 
     @Override

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +38,10 @@ public final class UsedDefinitions {
 
     public boolean hasDocumentTable() {
         return hasDocumentTable;
+    }
+
+    public Set<String> tableNames() {
+        return new TreeSet<>(tables.keySet());
     }
 
     public void add(View view) {

@@ -17,6 +17,9 @@ final class SimulationTest {
     /** Only one world in twenty deletes a replica by chance, so these further worlds remove a node on purpose. */
     private static final int REMOVALS = 4;
 
+    /** Faults can keep the only world with locks among a few seeds from committing anything under them. */
+    private static final int FURTHER_WITH_LOCKS = 2;
+
     static final long SEEDS = Long.getLong("simulation.seeds", Level.pick(4, 80, 500));
 
     @Test
@@ -33,11 +36,11 @@ final class SimulationTest {
         long unknown = 0;
         Map<String, Integer> events = new TreeMap<>();
         // A world uses one processor, and shares nothing with the others.
-        List<World.Summary> worlds = LongStream.range(0, seeds + REMOVALS)
+        List<World.Summary> worlds = LongStream.range(0, seeds + REMOVALS + FURTHER_WITH_LOCKS)
                 .parallel()
                 .mapToObj(i -> i < seeds
                         ? World.live(first + i, Defect.NONE)
-                        : World.live(i - seeds + 1, Defect.NONE, Focus.REMOVAL))
+                        : World.live(i - seeds + 1, Defect.NONE, i < seeds + REMOVALS ? Focus.REMOVAL : Focus.LOCKS))
                 .toList();
         for (World.Summary summary : worlds) {
             summary.trace().events().forEach((event, count) -> events.merge(event, count, Integer::sum));

@@ -101,7 +101,7 @@ public final class ShapedItem implements Item {
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof AttributeView that && that.item().shape == shape
+            return (other instanceof AttributeView that && that.item().shape == shape)
                     ? Arrays.equals(values, that.item().values)
                     : super.equals(other);
         }

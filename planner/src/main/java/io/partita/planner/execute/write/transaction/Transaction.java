@@ -915,7 +915,7 @@ public final class Transaction implements TableQueue.Waiter {
         return true;
     }
 
-    boolean checksReads() {
+    public boolean checksReads() {
         return isolation == Isolation.SERIALIZABLE;
     }
 

@@ -1,6 +1,7 @@
 package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.estimates.Client;
@@ -324,5 +325,22 @@ class BesideDraftsTest {
         run(connect("edition=1"), "UPDATE u SET pad = 'other' WHERE id = 300");
         assertThat(outcome(one, "COMMIT")).isEqualTo("40001");
         assertThat(run(one, "SELECT COUNT(*) FROM u WHERE pad LIKE '%xy'")).isEqualTo("299");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "SELECT SUM(n) FROM t",
+                "CREATE TABLE c AS SELECT * FROM t",
+                "INSERT INTO u SELECT id, 'x' FROM t"
+            })
+    void withoutSnapshotsASerializableDraftHoldsWhatItReads(String reading) throws SQLException {
+        Client reader = connect("edition=2&dialect=postgresql&snapshotAge=0");
+        run(reader, SNAPSHOT + "; ALTER TABLE u ADD z INT; " + reading);
+
+        assertThatThrownBy(() -> hasty.run("INSERT INTO t VALUES (4, 40)"))
+                .hasFieldOrPropertyWithValue("SQLState", "55P03");
+        run(reader, "COMMIT");
+        assertThat(hasty.run("INSERT INTO t VALUES (4, 40) RETURNING n")).containsExactly("40");
     }
 }

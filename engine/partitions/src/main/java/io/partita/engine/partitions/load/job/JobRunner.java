@@ -60,7 +60,7 @@ public final class JobRunner {
         return start(job, () -> bytes <= JobContext.SMALL_BYTES);
     }
 
-    /** @param isQuick is asked after the preparation, whether the job can be done before its caller gets an answer */
+    /** Starts a job. After its preparation, {@code isQuick} says whether it can be done before its caller gets an answer. */
     public Job start(Job job, BooleanSupplier isQuick) {
         makeRoom(job);
         JobRun run = new JobRun(context, records, Objects.requireNonNull(works.get(job.kind())), job);
@@ -144,7 +144,7 @@ public final class JobRunner {
         }
     }
 
-    /** @throws StoreException UNAVAILABLE unless this process still owns the job. It then does so for 30 seconds more */
+    /** Fails with UNAVAILABLE unless this process still owns the job. It then does so for 30 seconds more. */
     public void checkOwned(Job job) {
         JobRun run = own.get(JobRecords.id(job.kind(), job.id()));
         if (run == null || !run.beat()) {
