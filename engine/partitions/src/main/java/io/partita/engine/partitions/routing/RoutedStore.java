@@ -323,7 +323,8 @@ public final class RoutedStore implements ItemStore {
 
     @Override
     public TableDefinition definition(String table) {
-        return tables.definition(table);
+        Table ended = snapshots.endedFork(table);
+        return ended == null ? tables.definition(table) : ended.definition();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.request.Snapshot;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Table;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -52,5 +54,18 @@ final class SnapshotTables {
                         && then.forkState().commitTime() != now.forkState().commitTime()
                 ? then
                 : now;
+    }
+
+    /** Returns a fork that only open snapshots still have, or null. A server needs its definition to answer their reads. */
+    @Nullable
+    Table endedFork(String name) {
+        if (!ForkName.isFork(name) || tables.known().table(name) != null) {
+            return null;
+        }
+        return open.values().stream()
+                .filter(each -> each.catalog.table(name) != null)
+                .max(Comparator.comparingLong(Opened::number))
+                .map(each -> each.catalog.table(name))
+                .orElse(null);
     }
 }

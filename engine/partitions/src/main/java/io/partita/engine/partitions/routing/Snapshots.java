@@ -175,6 +175,11 @@ final class Snapshots {
         return opened.table(name, snapshot);
     }
 
+    @Nullable
+    Table endedFork(String name) {
+        return opened.endedFork(name);
+    }
+
     void release(Snapshot snapshot) {
         opened.remove(snapshot);
         SnapshotId.decode(snapshot).tell(sets, ViewStep.Release::new);
