@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.backup.RestoreRequest;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.request.ReadOptions;
 import io.partita.engine.api.request.ScanRequest;
@@ -116,11 +117,11 @@ class InterruptedMigrationsTest {
             List<String> copies = new ArrayList<>();
             List<Page> seen = new ArrayList<>();
             Behaviour refusingTheVerdict = (request, service) -> {
-                if (request.body().contains("emptied")) {
+                if (request.is("CommitDraft")) {
                     return Answer.error(400, "AccessDeniedException");
                 }
                 Answer answer = service.apply(request);
-                if (request.is("AlterSchema")) {
+                if (request.is("AlterSchema") || request.is("StepDraft")) {
                     seen.add(scan(world, "bids"));
                     copies.add("copy" + copies.size());
                     world.store().backups().restore(RestoreRequest.at("bids", null, copies.get(copies.size() - 1)));
@@ -153,11 +154,13 @@ class InterruptedMigrationsTest {
                     "CREATE TABLE bids (id INT PRIMARY KEY, note TEXT UNIQUE)", "INSERT INTO bids VALUES (1, 'a')"));
             AtomicBoolean isDead = new AtomicBoolean();
             Behaviour dying = (request, service) -> !request.operation().contains("Lock")
-                            && (isDead.get() || isDead.getAndSet(request.is("TruncateTable")))
+                            && (isDead.get() || isDead.getAndSet(request.is("CommitDraft")))
                     ? Answer.error(400, "AccessDeniedException")
                     : service.apply(request);
             world.behind(dying, () -> owner.migrate(List.of("TRUNCATE bids", "INSERT INTO bids VALUES (1, 'b')")));
-            assertThat(scan(world, "bids").items()).isEmpty();
+            assertThat(scan(world, "bids").items())
+                    .extracting(item -> item.get("note"))
+                    .containsExactly(AttributeValue.of("b"));
             assertThat(world.behind(OF_DRIVER, () -> other.batch("DELETE FROM bids WHERE id = 1")))
                     .containsExactly(new BatchResult.Done(1));
         }
@@ -170,8 +173,13 @@ class InterruptedMigrationsTest {
     @Test
     void aPlantedHalfCommitIsFound() throws IOException {
         Trial trial = new Trial(SCHEMA, MIGRATION, SURVEY);
-        Behaviour keepingTables = (request, service) ->
-                request.is("DeleteTable") ? Answer.error(400, "ResourceNotFoundException") : service.apply(request);
+        Behaviour keepingTables = (request, service) -> service.apply(
+                request.is("CommitDraft")
+                        ? new Request(
+                                request.target(),
+                                request.headers(),
+                                request.body().replaceFirst(",\\{[^{}]*\"junk\"[^{}]*}", ""))
+                        : request);
         assertThatThrownBy(() -> trial.interrupt(Integer.MAX_VALUE, false, keepingTables))
                 .isInstanceOf(AssertionError.class);
     }
