@@ -51,11 +51,6 @@ public record ForkName(String table, String draft, int number) {
         return fork == null ? name : fork.table;
     }
 
-    /** Replaces the forks in a message by their tables. */
-    public static String hiddenIn(String message) {
-        return message.indexOf('$') < 0 ? message : SUFFIX.matcher(message).replaceAll("");
-    }
-
     public static String draftOf(UUID random) {
         return random.toString().replace("-", "");
     }

@@ -1,6 +1,5 @@
 package io.partita.engine.api.error;
 
-import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.item.Item;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -81,7 +80,7 @@ public final class StoreException extends RuntimeException {
             ErrorCode code, String message, @Nullable Throwable cause, @Nullable Item item, List<Reason> reasons) {
         // A false condition and a conflict are everyday answers: they do not pay for a stack trace.
         super(
-                message == null ? null : ForkName.hiddenIn(message),
+                message == null ? null : DraftIds.hiddenIn(message),
                 cause,
                 true,
                 code != ErrorCode.CONDITIONAL_CHECK_FAILED && code != ErrorCode.TRANSACTION_CONFLICT);

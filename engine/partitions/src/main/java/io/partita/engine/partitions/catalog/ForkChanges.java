@@ -86,7 +86,7 @@ public record ForkChanges(Catalog catalog) {
             Table origin = catalog.table(originOf(fork));
             Optional.ofNullable(origin).ifPresent(origins::add);
             // The fork stays until it is folded, and must not be published again if its table is dropped meanwhile.
-            successors.add(fork.with(fork.forkState().released(), nextVersion()));
+            successors.add(fork.with(fork.forkState().publishedAt(commitTime), nextVersion()));
             successors.add(lowered(
                     fork,
                     Integer.MAX_VALUE,

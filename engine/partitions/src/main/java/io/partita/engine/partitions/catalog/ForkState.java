@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *     folded into it. A keyspace that has all its entries is left out
  * @param draft that has closed the table, or is folding layers into it; else empty
  * @param future while the table is closed, the name that a fork is going to get, or the name of an origin; else empty
- * @param commitTime of the last draft that was published in the table, or 0
+ * @param commitTime of the last draft that was published in the table, or that has published the fork; else 0
  */
 public record ForkState(int source, Map<Integer, List<Integer>> layers, String draft, String future, long commitTime) {
     static final ForkState NONE = new ForkState(0, Map.of(), "", "", 0);
@@ -51,6 +51,10 @@ public record ForkState(int source, Map<Integer, List<Integer>> layers, String d
 
     ForkState closed(String byDraft, String name) {
         return new ForkState(source, layers, byDraft, name, commitTime);
+    }
+
+    ForkState publishedAt(long time) {
+        return new ForkState(source, layers, "", "", time);
     }
 
     ForkState withoutLayers() {

@@ -39,6 +39,7 @@ public final class Forks {
                 add(table, table.forkState());
             }
         }
+        closeLowerLayers(tables);
         // A table that has been published takes writes again, though its forks stay until they are folded.
         byDraft.keySet().stream()
                 .filter(draft -> !isPublished(draft))
@@ -53,6 +54,24 @@ public final class Forks {
             if (isClosed || layers.size() > 1) {
                 stacks.put(keyspace.id(), new Stack(layers, layers.indexOf(keyspace.id()), isClosed));
             }
+        }
+    }
+
+    /** A published table may take the ids of an earlier fork. Until a replica set has that table, its copy of the fork lacks the later layers, and must not answer. */
+    private void closeLowerLayers(List<Table> tables) {
+        Set<Integer> lower = new HashSet<>();
+        for (Table table : tables) {
+            ForkState state = table.forkState();
+            if (table.isFork() && (state.isClosed() || state.commitTime() != 0)) {
+                state.layers().values().forEach(layers -> lower.addAll(layers.subList(1, layers.size())));
+            }
+        }
+        if (!lower.isEmpty()) {
+            tables.stream()
+                    .filter(table -> !table.isFork())
+                    .flatMap(table -> table.keyspaces().stream())
+                    .forEach(keyspace -> lower.remove(keyspace.id()));
+            lower.forEach(id -> stacks.put(id, new Stack(List.of(id), 0, true)));
         }
     }
 
@@ -110,6 +129,11 @@ public final class Forks {
     /** Whether a key belongs to a table that waits for a verdict. */
     public boolean isClosed(byte[] storageKey) {
         Stack stack = stackOf(storageKey);
+        return stack != null && stack.isClosed;
+    }
+
+    public boolean isClosed(Keyspace keyspace) {
+        Stack stack = hasStacks() ? stacks.get(keyspace.id()) : null;
         return stack != null && stack.isClosed;
     }
 

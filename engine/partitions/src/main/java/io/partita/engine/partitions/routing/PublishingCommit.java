@@ -145,6 +145,11 @@ record PublishingCommit(Drafts drafts, TransactionWrites writes, RoutedWatch wat
                                         .max()
                                         .orElseThrow(CatalogRefusals::moved));
                 drafts.endTransactions(table);
+            } else if (!isAlone
+                    && !table.forkState().layers().isEmpty()
+                    && drafts.step(table).isEmpty()) {
+                // A closed fork also closes the earlier forks whose ids its table may take.
+                throw CatalogRefusals.moved();
             }
         }
         return time;

@@ -13,6 +13,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.catalog.Placement;
@@ -113,5 +114,25 @@ final class LateCommandsOfForksTest {
         assertThatThrownBy(() -> apply(new CatalogCommand.MovePartition(
                         first(replica.catalog().table(FORK).partitions()), 0, 1)))
                 .hasMessageContaining("A transaction is changing the table");
+    }
+
+    @Test
+    void anEarlierForkAnswersNothingUntilItsSetHasThePublishedTable() {
+        String later = new ForkName("table", DRAFT, 1).text();
+        apply(new CatalogCommand.ForkTable("table", FORK));
+        apply(new CatalogCommand.TruncateTable(FORK));
+        apply(new CatalogCommand.ForkTable(FORK, later));
+        Table earlier = replica.catalog().table(FORK);
+        byte[] key = earlier.items().keyOf(ROW);
+        close(later);
+        Catalog lagging =
+                Catalog.EMPTY.withCopy(earlier).withCopy(replica.catalog().table(later));
+        assertThat(lagging.forks().isClosed(key)).isTrue();
+
+        apply(new CatalogCommand.PublishForks(DRAFT, 1));
+        lagging = lagging.withCopy(replica.catalog().table(later));
+        assertThat(lagging.forks().isClosed(key)).isTrue();
+        assertThat(lagging.withCopy(replica.catalog().table("table")).forks().isClosed(key))
+                .isFalse();
     }
 }

@@ -2,6 +2,7 @@ package io.partita.engine.server.access;
 
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.error.DraftIds;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.gate.GuardOwners;
 import io.partita.engine.api.item.AttributeValue;
@@ -124,7 +125,7 @@ record ForkPermission(Permission tables, Permission policies, ItemStore store, R
 
     @Override
     public void checkWholeTable(String resource) {
-        tables.checkWholeTable(ForkName.hiddenIn(resource));
+        tables.checkWholeTable(DraftIds.hiddenIn(resource));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.partita.engine.server.error;
 
-import io.partita.engine.api.draft.ForkName;
+import io.partita.engine.api.error.DraftIds;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.Throttling;
@@ -30,7 +30,7 @@ public final class ServiceException extends RuntimeException {
             @Nullable Item item,
             List<CancellationReason> reasons,
             @Nullable Throttling throttling) {
-        super(text == null ? null : ForkName.hiddenIn(text), null, false, false);
+        super(text == null ? null : DraftIds.hiddenIn(text), null, false, false);
         this.throttling = throttling;
         this.reasons = List.copyOf(reasons);
         this.type = type;

@@ -45,8 +45,7 @@ public final class StagedCatalog {
     private @Nullable PartitionPlace served(@Nullable PartitionPlace place) {
         return place == null
                         || !place.partition().isServedBy(replicaSetId)
-                        || (place.table().forkState().isClosed()
-                                && !place.table().isFork())
+                        || staged.forks().isClosed(place.keyspace())
                 ? null
                 : place;
     }
