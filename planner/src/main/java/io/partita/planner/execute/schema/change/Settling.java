@@ -111,7 +111,7 @@ record Settling(ChangeContext context) {
                         QueryErrorCode.LOCK_NOT_AVAILABLE,
                         "another client is changing table \"" + name + "\""
                                 + contention.holders(context.store(), ofWriter)
-                                + "; try again when its ALTER TABLE has ended, or raise lockTimeout");
+                                + "; try again when its change or load has ended, or raise lockTimeout");
             }
         }
     }
