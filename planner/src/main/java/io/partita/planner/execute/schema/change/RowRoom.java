@@ -23,14 +23,10 @@ public final class RowRoom {
     }
 
     static QueryException lacking(SqlTable table, Item row) {
-        return lacking(name(table, row));
-    }
 
-    /** Returns the refusal of a change for a row, which a message calls by this name. */
-    public static QueryException lacking(String row) {
         return new QueryException(
                 QueryErrorCode.VALUE_TOO_LARGE,
-                row + " would have more than 400 KB after the change; shorten or delete that row first");
+                name(table, row) + " would have more than 400 KB after the change; shorten or delete that row first");
     }
 
     static QueryException lackingForBoth(SqlTable table, Item row) {
@@ -68,6 +64,10 @@ public final class RowRoom {
 
     /** Scans a table after a conversion, because a writer may have filled a row that the first scan had passed. The size of the table need not show that. */
     static void reportLate(ChangeContext context, SqlTable table, Conversion done) {
+        if (context.execution().isInDraft()) {
+            // A draft has no other writers.
+            return;
+        }
         Conversion defaults = new Conversion(Map.of(), Set.of(), done.filled());
         ChangeOutcome.afterwards(
                 table.name(),
@@ -91,10 +91,9 @@ public final class RowRoom {
         }
     }
 
-    /** A draft checks its conversions itself, which spares it a copy of the table. */
     private static void measure(
             ChangeContext context, SqlTable table, Conversion conversion, Consumer<List<Item>> action) {
-        if (conversion.growth() > 0 && !context.execution().isInDraft()) {
+        if (conversion.growth() > 0) {
             try (ChangeLease none = new ChangeLease(context, table, false)) {
                 context.forEachPage(table, "measuring " + table.name(), none, action);
             }
