@@ -346,9 +346,10 @@ final class DraftTables {
     }
 
     private Slot reshaped(Slot before, Function<String, TableUpdate> update) {
-        Slot slot = forWriting(before.name());
-        Fork fork = slot.fork();
+        Fork fork = forWriting(before.name()).fork();
         fork.description = forks.ask(() -> base.updateTable(update.apply(fork.name)));
+        // A change renews its lease while an index is filled, which gives the table another schema.
+        Slot slot = state.find(before.name());
         return slot.with(
                 slot.definition().withIndexes(fork.description.definition().indexes()));
     }

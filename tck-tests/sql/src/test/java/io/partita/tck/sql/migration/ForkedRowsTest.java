@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.tck.sql.estimates.Client;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,5 +71,22 @@ class ForkedRowsTest {
         assertThat(client.run("SELECT COUNT(*) FROM orders")).containsExactly("3");
         assertThatThrownBy(() -> client.run("INSERT INTO orders (id, code) VALUES (100, " + kept + ")"))
                 .hasFieldOrPropertyWithValue("SQLState", "23505");
+    }
+
+    /** The filling takes several seconds, in which the change renews its lease. */
+    @Test
+    @Tag("extended")
+    void aLongFillingOfAUniqueIndexEnds(@TempDir Path folder) throws SQLException {
+        try (Client large = new Client("jdbc:partita:file:" + folder + "?edition=2&scanPolicy=allow")) {
+            large.script("""
+        CREATE TABLE codes (id INT PRIMARY KEY, code INT)
+        INSERT INTO codes SELECT n, -n FROM generate_series(1, 500000) g (n)
+        BEGIN
+        CREATE UNIQUE INDEX by_code ON codes (code)
+        COMMIT""");
+
+            assertThatThrownBy(() -> large.run("INSERT INTO codes VALUES (0, -7)"))
+                    .hasFieldOrPropertyWithValue("SQLState", "23505");
+        }
     }
 }
