@@ -10,6 +10,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,11 +77,12 @@ class ForkedRowsTest {
     /** The filling takes several seconds, in which the change renews its lease. */
     @Test
     @Tag("extended")
+    @Timeout(600)
     void aLongFillingOfAUniqueIndexEnds(@TempDir Path folder) throws SQLException {
         try (Client large = new Client("jdbc:partita:file:" + folder + "?edition=2&scanPolicy=allow")) {
             large.script("""
         CREATE TABLE codes (id INT PRIMARY KEY, code INT)
-        INSERT INTO codes SELECT n, -n FROM generate_series(1, 500000) g (n)
+        INSERT INTO codes SELECT n, -n FROM generate_series(1, 2000000) g (n)
         BEGIN
         CREATE UNIQUE INDEX by_code ON codes (code)
         COMMIT""");
