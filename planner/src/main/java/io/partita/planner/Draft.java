@@ -234,12 +234,17 @@ public final class Draft implements AutoCloseable {
                 return transaction;
             });
         } catch (QueryException failure) {
-            if (failure.code() == QueryErrorCode.OUTCOME_UNKNOWN) {
-                damage = interrupted(failure);
-                throw damage;
-            }
-            throw failure;
+            throw withoutMark(failure);
         }
+    }
+
+    /** Without a mark, nothing can take back a write whose outcome is unknown. So the draft cannot go on. */
+    private QueryException withoutMark(QueryException failure) {
+        if (failure.code() != QueryErrorCode.OUTCOME_UNKNOWN) {
+            return failure;
+        }
+        damage = interrupted(failure);
+        return damage;
     }
 
     /** Whatever has become of a write into a fork, no other client sees it. */
@@ -372,9 +377,16 @@ public final class Draft implements AutoCloseable {
         Execution inner = execution.inDraft();
         try {
             transaction.beginParts(query.source().text(), true, execution);
-            return inner.apply(() -> query.in(engine).executeEach(parameters, inner));
-        } catch (StoreException failure) {
-            throw QueryException.of(failure);
+            List<BatchResult> results = inner.apply(() -> query.in(engine).executeEach(parameters, inner));
+            for (BatchResult result : results) {
+                if (result instanceof BatchResult.Failed failed
+                        && failed.failure().code() == QueryErrorCode.OUTCOME_UNKNOWN) {
+                    throw failed.failure();
+                }
+            }
+            return results;
+        } catch (StoreException | QueryException failure) {
+            throw withoutMark(QueryException.ofEither(failure));
         } finally {
             transaction.endParts();
             inner.warnings().forEach(execution::warn);

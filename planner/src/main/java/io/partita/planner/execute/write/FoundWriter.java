@@ -52,7 +52,11 @@ final class FoundWriter {
     Written execute(Supplier<RowSource> query) {
         try (ChunkedWrites chunks = new ChunkedWrites(table, context, verb)) {
             try {
-                write(query, isJoined ? new HashSet<PrimaryKey>()::add : key -> true, chunks);
+                if (isJoined && context.execution().isInDraft()) {
+                    writeSorted(query, chunks);
+                } else {
+                    write(query, isJoined ? new HashSet<PrimaryKey>()::add : key -> true, chunks);
+                }
                 followMoved(query, chunks);
                 for (int round = 1; !outdated.isEmpty(); round++) {
                     if (round == MOST_ROUNDS) {
@@ -100,6 +104,21 @@ final class FoundWriter {
                 if (isWanted.test(KeyValues.of(WriteKeys.schema(table), item))) {
                     chunks.add(item, () -> writes.of(item));
                 }
+            });
+        }
+        chunks.send();
+    }
+
+    private void writeSorted(Supplier<RowSource> query, ChunkedWrites chunks) {
+        try (RowsByKey rows = new RowsByKey(context.execution())) {
+            try (RowSource found = query.get()) {
+                for (AttributeValue row = found.next(); row != null; row = found.next()) {
+                    rows.add(KeyValues.of(WriteKeys.schema(table), CollectedRows.item(row)), row);
+                }
+            }
+            boolean unused = rows.forEachFirst(row -> {
+                Item item = CollectedRows.item(row);
+                chunks.add(item, () -> writes.of(item));
             });
         }
         chunks.send();

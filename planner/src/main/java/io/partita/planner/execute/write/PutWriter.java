@@ -11,7 +11,6 @@ import io.partita.engine.api.request.ReturnValues;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteOutcome;
 import io.partita.engine.api.request.WriteRequest;
-import io.partita.planner.execute.access.KeyValues;
 import io.partita.planner.model.catalog.SqlTable;
 import io.partita.planner.model.constraint.RowRules;
 import io.partita.planner.model.entity.Entity;
@@ -28,14 +27,10 @@ import io.partita.planner.model.plan.WritePlan.Conflict;
 import io.partita.planner.model.plan.WritePlan.ConflictUpdate;
 import io.partita.planner.model.plan.WritePlan.Image;
 import io.partita.planner.model.session.Execution;
-import io.partita.planner.model.session.Meaning;
-import io.partita.planner.model.session.TransactionOptions;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** INSERT, UPSERT and REPLACE of one row: one request, and of a row that is there another one to update it. */
@@ -45,15 +40,14 @@ final class PutWriter {
     private final WriteOptions options;
     private final IdentityValues numbers;
 
-    /** The rows that an upsert has written, or null if it may write one twice. The limit of a transaction bounds them. */
-    private final @Nullable Set<PrimaryKey> affected;
+    /** Null if the statement may write a row twice, or has only one. */
+    private @Nullable UpsertedRows affected;
 
     PutWriter(WritePlan.Put put, Arguments arguments, IdentityValues numbers) {
         this.numbers = numbers;
         this.put = put;
         this.arguments = arguments;
-        this.affected =
-                put.conflict() == Conflict.UPDATE && writesRowsOnce(arguments.execution()) ? new HashSet<>() : null;
+
         WriteOptions conditional = put.conflict() == Conflict.REPLACE
                 ? WriteOptions.DEFAULT
                 : WriteOptions.onlyIf(WriteKeys.notExists(put.table()));
@@ -63,10 +57,11 @@ final class PutWriter {
                         returning.condition(), returning.returnValues(), put.conflict() == Conflict.UPDATE));
     }
 
-    private static boolean writesRowsOnce(@Nullable Execution execution) {
-        return execution != null
-                && execution.options().dialect().has(Meaning.STRICT_INSERTS)
-                && execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.ALWAYS;
+    /** Begins a statement of several rows. The caller checks and closes the result. */
+    UpsertedRows noteRows(Execution execution) {
+        UpsertedRows rows = new UpsertedRows(put, execution);
+        affected = rows.isChecked() ? rows : null;
+        return rows;
     }
 
     IdentityValues numbers() {
@@ -202,17 +197,8 @@ final class PutWriter {
         }
 
         private void claim(Item row) {
-            if (affected == null) {
-                return;
-            }
-            affected.remove(claimed);
-            claimed = KeyValues.of(WriteKeys.schema(put.table()), row);
-            if (!affected.add(claimed)) {
-                throw new QueryException(
-                        QueryErrorCode.MORE_THAN_ONE_ROW,
-                        "ON CONFLICT DO UPDATE cannot write a row of \""
-                                + put.table().name()
-                                + "\" a second time; remove the duplicates from the new rows, for example with DISTINCT ON");
+            if (affected != null) {
+                claimed = affected.claim(row, claimed);
             }
         }
     }

@@ -25,7 +25,8 @@ final class QueryWriter {
     }
 
     Written execute(RowSource rows) {
-        try (ChunkedWrites chunks = new ChunkedWrites(put.table(), context, "written")) {
+        try (ChunkedWrites chunks = new ChunkedWrites(put.table(), context, "written");
+                UpsertedRows upserted = writer.noteRows(context.execution())) {
             try {
                 if (put.allFirst() || context.scans().mayBeStopped()) {
                     CollectedRows.forEach(rows::next, chunks.memory(), row -> write(row, chunks));
@@ -35,7 +36,9 @@ final class QueryWriter {
                     }
                 }
                 writer.numbers().flush();
-                return chunks.finish();
+                Written all = chunks.finish();
+                upserted.check();
+                return all;
             } catch (QueryException failure) {
                 throw chunks.halfWay(
                         failure,

@@ -38,10 +38,12 @@ final class RowsWriter {
     }
 
     Written execute() {
-        try {
+        try (UpsertedRows upserted = writer.noteRows(memory.execution())) {
             List<PendingWrite> rows = rows();
             writer.numbers().flush();
-            return write(rows);
+            Written all = write(rows);
+            upserted.check();
+            return all;
         } finally {
             memory.release();
         }

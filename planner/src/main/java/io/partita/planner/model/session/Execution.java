@@ -56,6 +56,7 @@ public final class Execution extends CallLimit {
     private ReadCheck readCheck = ReadCheck.NONE;
     private Map<String, String> settings = Map.of();
     private boolean isInDraft;
+    private TransactionOptions.@Nullable AtomicStatements sessionAtomicity;
     private long loadRows;
     private IntSupplier fittingRows = () -> 0;
     private Set<String> lockedTables = Set.of();
@@ -97,11 +98,17 @@ public final class Execution extends CallLimit {
         Execution child = child(options.withTransactions(new TransactionOptions(
                 false, TransactionOptions.AtomicStatements.FALSE, own.lockTimeout(), own.snapshotAge(), false)));
         child.isInDraft = true;
+        child.sessionAtomicity = sessionAtomicity();
         child.loadRows = loadRows;
         child.listener = listener;
         child.warned = warned;
         child.blocks = blocks();
         return child;
+    }
+
+    /** The setting of the session, also where a draft writes the statement in parts. */
+    public TransactionOptions.AtomicStatements sessionAtomicity() {
+        return sessionAtomicity == null ? options.transactions().atomicStatements() : sessionAtomicity;
     }
 
     public boolean isInDraft() {

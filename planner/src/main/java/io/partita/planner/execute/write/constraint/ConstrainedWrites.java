@@ -33,6 +33,7 @@ import io.partita.planner.model.session.TransactionOptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -54,8 +55,10 @@ public final class ConstrainedWrites implements StatementRules {
     private final Execution execution;
     private final Relatives relatives;
 
-    /** What the last attempt at a part has left to do. */
-    private List<ForeignKeys.Cascade> unfinished = List.of();
+    /** Says what the last attempt at a part has left to do; null if that has failed. */
+    private @Nullable ForeignKeys lastPart;
+
+    private @Nullable LateActions late;
 
     /** @param defaults binds those of a table, for ON DELETE SET DEFAULT */
     public ConstrainedWrites(
@@ -119,12 +122,44 @@ public final class ConstrainedWrites implements StatementRules {
         if (WriteExecutor.writesOneItem(plan)) {
             T result =
                     plan.failsOnDuplicates() ? insertOne(store, statement) : atomic.executeWhole(plan, this, statement);
-            finishCascades();
+            finishPart();
             return result;
+        } else if (atomic.isUndoneInDraft(plan.table().name())
+                && mayCascade(plan)
+                && plan.conflictTarget().uniques().isEmpty()) {
+            // With a conflict target, each row has to see the actions of the rows before it.
+            return withLateActions(store, statement);
         }
         return execution.options().transactions().atomicStatements() == TransactionOptions.AtomicStatements.FALSE
                 ? statement.apply(forEachRow(null, store))
                 : atomic.execute(plan, this, statement);
+    }
+
+    private <T> T withLateActions(ItemStore store, Function<ItemStore, T> statement) {
+        RowSets sets = sets(store);
+        try (LateActions actions =
+                new LateActions(plan.table(), relatives, work -> guarded(() -> follow(sets, work)), context)) {
+            late = actions;
+            T result = statement.apply(forEachRow(null, store));
+            late = null;
+            return guarded(() -> {
+                actions.finish(cascades());
+                return result;
+            });
+        } finally {
+            late = null;
+        }
+    }
+
+    private List<ForeignKeys.Cascade> follow(RowSets sets, Consumer<ForeignKeys> work) {
+        Function<Enforcement, List<ForeignKeys.Cascade>> following = enforcement -> {
+            work.accept(enforcement.foreignKeys());
+            enforcement.finish();
+            return enforcement.foreignKeys().unfinished();
+        };
+        return Objects.requireNonNullElseGet(
+                sets.tryInMemory(following),
+                () -> atomic.executeInTransaction((part, store) -> following.apply(enforcement(part))));
     }
 
     /** Only a transaction can undo a failure of RETURNING. It reads the row's key first, which a user who may insert need not be allowed. */
@@ -181,19 +216,32 @@ public final class ConstrainedWrites implements StatementRules {
 
     private Enforcement ofPart(CurrentItems items) {
         Enforcement enforcement = new Enforcement(plan, items, relatives, defaults, context, writeId());
-        unfinished = enforcement.foreignKeys().unfinished();
+        lastPart = enforcement.foreignKeys();
+        if (late != null) {
+            lastPart.postpone();
+        }
         return enforcement;
     }
 
-    private void finishCascades() {
-        List<ForeignKeys.Cascade> cascades = unfinished;
-        unfinished = List.of();
-        if (!cascades.isEmpty()) {
+    private void finishPart() {
+        ForeignKeys part = lastPart;
+        lastPart = null;
+        if (part != null && late != null) {
+            late.add(part.postponed());
+        } else if (part != null && !part.unfinished().isEmpty()) {
             guarded(() -> {
-                new LongCascades(atomic, this::enforcement, context).finish(cascades);
-                return cascades;
+                cascades().finish(part.unfinished());
+                return part;
             });
         }
+    }
+
+    private LongCascades cascades() {
+        return new LongCascades(atomic, this::enforcement, context);
+    }
+
+    private RowSets sets(ItemStore store) {
+        return guarded(() -> new RowSets(plan, relatives, atomic, this::ofPart, context.on(store)));
     }
 
     private long writeId() {
@@ -243,7 +291,7 @@ public final class ConstrainedWrites implements StatementRules {
                 && atomic.isUndoneInDraft(plan.table().name())
                 && (plan.table().rules().guards() == null
                         || atomic.isUndoneInDraft(Guards.of(plan.table()).table()))) {
-            RowSets sets = guarded(() -> new RowSets(plan, relatives, atomic, this::ofPart, context.on(store)));
+            RowSets sets = sets(store);
             return new Routing(store, false, requests -> inSets(sets, requests));
         }
         return new Routing(store, transaction != null, requests -> {
@@ -265,10 +313,10 @@ public final class ConstrainedWrites implements StatementRules {
                     requests.subList(outcomes.size(), Math.min(requests.size(), outcomes.size() + sets.size()));
             List<WriteOutcome> done = guarded(() -> sets.write(rows));
             if (done == null) {
-                unfinished = List.of();
+                lastPart = null;
                 done = attempt(null, rows);
             }
-            finishCascades();
+            finishPart();
             outcomes.addAll(done);
         }
         return outcomes;
@@ -300,7 +348,7 @@ public final class ConstrainedWrites implements StatementRules {
         try {
             done = transaction == null ? commit(group) : undoing(transaction, group);
         } catch (QueryException failure) {
-            unfinished = List.of();
+            lastPart = null;
             boolean isOfRows = AtomicStatement.isTooLarge(failure)
                     || failure.code().sqlState().startsWith("2")
                     || failure.code() == QueryErrorCode.TYPE_MISMATCH;
@@ -315,7 +363,7 @@ public final class ConstrainedWrites implements StatementRules {
             return outcomes;
         }
         // The group is written, so a failure from here on must not try it again.
-        finishCascades();
+        finishPart();
         return done;
     }
 

@@ -26,6 +26,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,7 @@ final class ForeignKeys {
 
     private final Set<ItemId> children = new HashSet<>();
     private final List<Cascade> unfinished = new ArrayList<>();
+    private @Nullable List<RowChange> postponed;
 
     /** The action of a foreign key on the children of one parent. */
     record Cascade(Reference reference, Action action, RowChange parent) {}
@@ -74,23 +76,68 @@ final class ForeignKeys {
         relatives.to(parent);
     }
 
+    /** Leaves all but the links to {@link LateActions}. */
+    void postpone() {
+        postponed = new ArrayList<>();
+    }
+
+    /** The changes for which {@link #act} and {@link #expectParents} have yet to run. */
+    List<RowChange> postponed() {
+        return postponed == null ? List.of() : postponed;
+    }
+
     /** Follows changes. The actions among this change further rows, which the caller passes in next. */
     void follow(List<RowChange> changes) {
         List<Runnable> links = new ArrayList<>();
+        forEachChangedKey(changes, (reference, change) -> relink(reference, change, links));
+        links.forEach(Runnable::run);
+        for (RowChange change : changes) {
+            if (change.before() != null) {
+                relatives.hiddenTo(change.table()).forEach(reference -> reference.check(change, items));
+            }
+        }
+        if (postponed == null) {
+            expectParents(changes);
+            act(changes);
+        } else {
+            postponed.addAll(changes);
+        }
+    }
+
+    private void forEachChangedKey(List<RowChange> changes, BiConsumer<Reference, RowChange> visitor) {
         for (RowChange change : changes) {
             for (ForeignKey key : change.table().rules().all(ForeignKey.class)) {
                 if (key.isEnforced() && change.affects(key.columns())) {
-                    relink(relatives.from(change.table(), key), change, links);
+                    visitor.accept(relatives.from(change.table(), key), change);
                 }
             }
         }
-        links.forEach(Runnable::run);
-        // All children are found before the first one changes, because parents may exchange their keys.
+    }
+
+    /** Makes {@link #finish} check the parents of changed rows. */
+    void expectParents(List<RowChange> changes) {
+        forEachChangedKey(changes, (reference, change) -> {
+            List<@Nullable AttributeValue> values = reference.valuesOfChild(change.after());
+            if (values == null) {
+                return;
+            }
+            if (relatives.isStrict(change.table())
+                    && TableTraits.checksForeignKeys(change.table().definition())) {
+                newChildren.add(new Found(reference, change.after()));
+            } else {
+                checks.stamp(reference, values);
+            }
+        });
+    }
+
+    /** Carries out the actions on the children of changed rows. It finds all of them before the first one changes, because parents may exchange their keys. */
+    void act(List<RowChange> changes) {
         List<Runnable> actions = new ArrayList<>();
         for (RowChange change : changes) {
             if (change.before() != null) {
-                relatives.to(change.table()).forEach(reference -> act(reference, change, changes.size() == 1, actions));
-                relatives.hiddenTo(change.table()).forEach(reference -> reference.check(change, items));
+                relatives
+                        .to(change.table())
+                        .forEach(reference -> findActions(reference, change, changes.size() == 1, actions));
             }
         }
         actions.forEach(Runnable::run);
@@ -99,27 +146,22 @@ final class ForeignKeys {
     /** @param links receives the new ones, which wait until all old ones are gone */
     private void relink(Reference reference, RowChange change, List<Runnable> links) {
         ForeignKey key = reference.key();
+        if (!key.hasLinks()) {
+            return;
+        }
         Guards guards = Guards.of(change.table());
         List<@Nullable AttributeValue> before = reference.valuesOfChild(change.before());
         List<@Nullable AttributeValue> after = reference.valuesOfChild(change.after());
-        if (before != null && key.hasLinks()) {
+        if (before != null) {
             items.write(Guards.delete(guards.link(key, before, change.key(change.before()))));
         }
         if (after != null) {
             PrimaryKey row = change.key(change.after());
-            if (key.hasLinks()) {
-                links.add(() -> items.write(Guards.put(guards.link(key, after, row), row, 0, WriteOptions.DEFAULT)));
-            }
-            if (relatives.isStrict(change.table())
-                    && TableTraits.checksForeignKeys(change.table().definition())) {
-                newChildren.add(new Found(reference, change.after()));
-            } else {
-                links.add(() -> checks.stamp(reference, after));
-            }
+            links.add(() -> items.write(Guards.put(guards.link(key, after, row), row, 0, WriteOptions.DEFAULT)));
         }
     }
 
-    private void act(Reference reference, RowChange change, boolean isAlone, List<Runnable> actions) {
+    private void findActions(Reference reference, RowChange change, boolean isAlone, List<Runnable> actions) {
         List<@Nullable AttributeValue> before = reference.referenced().known(change.before());
         if (before == null || reference.areEqual(change.before(), change.after(), arguments)) {
             return;

@@ -43,6 +43,7 @@ final class RowSets {
     private final IndexedPlaces indexed;
     private final boolean hasChildren;
     private int size;
+    private long sentBytes;
 
     RowSets(
             WritePlan plan,
@@ -81,18 +82,29 @@ final class RowSets {
         if (!hasChildren && rows.stream().allMatch(WriteRequest.Delete.class::isInstance)) {
             return delete(rows);
         }
-        OwnedItems items = atomic.ownedItems();
-        Enforcement enforcement = enforcements.apply(items);
-        List<WriteOutcome> outcomes;
-        try {
-            outcomes = enforcement.writeEach(rows);
+        List<WriteOutcome> outcomes = tryInMemory(enforcement -> {
+            List<WriteOutcome> each = enforcement.writeEach(rows);
             enforcement.finish();
+            return each;
+        });
+        if (outcomes != null) {
+            adapt(rows.size(), sentBytes);
+        }
+        return outcomes;
+    }
+
+    /** The same for any work that finishes its enforcement. */
+    <T> @Nullable T tryInMemory(Function<Enforcement, T> work) {
+        OwnedItems items = atomic.ownedItems();
+        T result;
+        try {
+            result = work.apply(enforcements.apply(items));
         } catch (OwnedItems.NeedsTransaction | QueryException | StoreException unusual) {
             return null;
         }
         send(items);
-        adapt(rows.size(), items.bytes());
-        return outcomes;
+        sentBytes = items.bytes();
+        return result;
     }
 
     /** No constraint can refuse such deletes, so they go first, and return the rows whose guards and links have to follow. */
