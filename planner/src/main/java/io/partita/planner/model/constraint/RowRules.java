@@ -66,10 +66,14 @@ public record RowRules(
         Item row = generate(given);
         if (packed.isEmpty() && rowIds == null) {
             return row;
-        } else if (packed.isEmpty()
-                && row instanceof ShapedItem shaped
-                && shaped.shape().size() < ItemShape.MAX_NAMES) {
-            return row.get(PackedKey.ROW_ID) == null ? shaped.with(PackedKey.ROW_ID, rowIds.get()) : row;
+        } else if (row instanceof ShapedItem shaped && shaped.shape().size() + packed.size() < ItemShape.MAX_NAMES) {
+            ShapedItem keyed = shaped;
+            for (String attribute : packed.keySet()) {
+                keyed = keyed.with(attribute, hiddenKey(attribute, row));
+            }
+            return rowIds != null && row.get(PackedKey.ROW_ID) == null
+                    ? keyed.with(PackedKey.ROW_ID, rowIds.get())
+                    : keyed;
         }
         Map<String, AttributeValue> attributes = new HashMap<>(row.attributes());
         packed.forEach((attribute, key) ->

@@ -30,7 +30,7 @@ public record DraftRequest(
         FORK,
         /** Gives a source that is itself a fork all that its fork has, and drops that fork. */
         MERGE,
-        /** Finishes the draft if it is committed, and otherwise drops it. */
+        /** Finishes the draft if it is committed, and otherwise drops it. Work that no client can notice may go on afterwards. */
         END
     }
 

@@ -109,8 +109,7 @@ public final class Forks {
 
     /** Whether the forks of a draft have taken the places of their tables. */
     public boolean isPublished(String draft) {
-        return of(draft).stream()
-                .anyMatch(table -> !table.isFork() && table.forkState().isFolding());
+        return of(draft).stream().anyMatch(Table::takesInCommit);
     }
 
     public boolean hasStacks() {

@@ -403,4 +403,9 @@ public final class Table {
         Index index = index(indexName);
         return index == null ? partitions : index.partitions();
     }
+
+    /** Whether the layers of a published draft are being folded into it. */
+    public boolean takesInCommit() {
+        return !isFork() && forkState().isFolding();
+    }
 }

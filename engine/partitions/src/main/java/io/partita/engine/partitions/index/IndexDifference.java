@@ -18,7 +18,16 @@ public record IndexDifference(
         @Nullable IndexEntry before, @Nullable IndexEntry after) {
 
     public static IndexDifference of(Index index, @Nullable Item before, @Nullable Item after) {
-        return new IndexDifference(IndexEntry.of(index, before), IndexEntry.of(index, after));
+        IndexEntry former = IndexEntry.of(index, before);
+        boolean stays = former != null
+                && after != null
+                && index.conversions().generation() == 0
+                && index.keyspace().hasOnePlaceFor(before, after);
+        return new IndexDifference(
+                former,
+                stays
+                        ? new IndexEntry(former.storageKey(), IndexEntry.project(index, after))
+                        : IndexEntry.of(index, after));
     }
 
     /** The entry to remove, which is not the place of the one to put; or null. */

@@ -132,6 +132,17 @@ public final class Keyspace {
         return true;
     }
 
+    /** Whether {@link #keyOf(Item)} gives one key for two items. */
+    public boolean hasOnePlaceFor(Item one, Item other) {
+        for (KeyAttribute attribute : attributes) {
+            AttributeValue value = key.valueOf(attribute, one);
+            if (value == null || !value.equals(key.valueOf(attribute, other))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Entries with NULL in their partition key are no collection. There may be many, so the whole key spreads them. */
     private byte @Nullable [] keyWithoutPartition(Item item) {
         KeyBuffer buffer = space.begin(id).writeLong(0);

@@ -51,7 +51,7 @@ public final class CapacityUnits {
         for (Index index : table.indexes()) {
             double ofIndex = (before == null) != (after == null)
                     ? ofEntry(index, before == null ? after : before)
-                    : written(IndexDifference.of(index, current(before, index), current(after, index)));
+                    : ofChange(index, before, after);
             if (ofIndex > 0) {
                 indexes.add(new IndexUnits(index.name(), 0, ofIndex));
                 units += ofIndex;
@@ -63,6 +63,16 @@ public final class CapacityUnits {
     /** The entry of a new or deleted item is compared with none, so its key need not be encoded. */
     private static double ofEntry(Index index, Item item) {
         return index.keyspace().hasPlaceFor(item) ? written(null, IndexEntry.project(index, item)) : 0;
+    }
+
+    /** An entry that keeps its place needs no encoded key either. */
+    private static double ofChange(Index index, @Nullable Item before, @Nullable Item after) {
+        if (before == null || after == null || !index.keyspace().hasOnePlaceFor(before, after)) {
+            return written(IndexDifference.of(index, current(before, index), current(after, index)));
+        }
+        Item former = IndexEntry.project(index, before);
+        Item next = IndexEntry.project(index, after);
+        return former.equals(next) ? 0 : written(former, next);
     }
 
     /** An entry that moves in its index is removed and put: two writes. */

@@ -74,9 +74,16 @@ final class Drafts {
             case MERGE -> merge(Objects.requireNonNull(request.source()), Objects.requireNonNull(request.fork()));
             case END -> {
                 changes.abandon(draft);
-                yield end(draft, true);
+                DraftAnswer answer = end(draft, true);
+                yield answer.entries() > 0 && !hasRecords(draft) ? new DraftAnswer(true, answer.entries()) : answer;
             }
         };
+    }
+
+    /** A client expects to find its commit in a stream or history. Any other long folding is left to {@link DraftRecovery}. */
+    private boolean hasRecords(String draft) {
+        return catalog.catalog().forks().of(draft).stream()
+                .anyMatch(table -> table.takesInCommit() && table.isRecorded());
     }
 
     private DraftAnswer fork(String source, String fork) {
@@ -84,7 +91,7 @@ final class Drafts {
         Table table = before.table(source);
         if (before.table(fork) != null) {
             changes.awaitAdopted(before.table(fork));
-        } else if (table != null && !table.isFork() && table.forkState().isFolding()) {
+        } else if (table != null && table.takesInCommit()) {
             return new DraftAnswer(false, end(table.draft(), true).entries());
         } else {
             try {
@@ -124,7 +131,7 @@ final class Drafts {
     /** Returns when the last commit is folded into a table. */
     void finishFolding(String name) {
         for (Table table = catalog.refreshed().table(name);
-                table != null && !table.isFork() && table.forkState().isFolding();
+                table != null && table.takesInCommit();
                 table = catalog.refreshed().table(name)) {
             CallLimit.current().check();
             DraftAnswer unused = end(table.draft(), true);

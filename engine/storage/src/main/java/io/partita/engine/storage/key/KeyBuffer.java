@@ -1,9 +1,14 @@
 package io.partita.engine.storage.key;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /** A growing array of bytes in which a storage key is put together. Not safe for use by several threads at once. */
 public final class KeyBuffer {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
+
     private byte[] bytes = new byte[64];
     private int length;
 
@@ -23,14 +28,15 @@ public final class KeyBuffer {
 
     /** Eight bytes, most significant first, so that the order is that of the unsigned numbers. */
     public KeyBuffer writeLong(long value) {
-        return writeInt((int) (value >>> 32)).writeInt((int) value);
+        reserve(Long.BYTES);
+        setLong(length, value);
+        length += Long.BYTES;
+        return this;
     }
 
     /** Replaces eight bytes that have been written, as {@link #writeLong} writes them. */
     void setLong(int at, long value) {
-        for (int i = 0; i < Long.BYTES; i++) {
-            bytes[at + i] = (byte) (value >>> (Long.SIZE - Byte.SIZE * (i + 1)));
-        }
+        LONGS.set(bytes, at, value);
     }
 
     public KeyBuffer writeBytes(byte[] source, int from, int count) {

@@ -120,6 +120,8 @@ final class RocksDatabase implements AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(budget.writeBufferBytes())
                 .setMaxWriteBufferNumber(2)
+                .setLevel0SlowdownWritesTrigger(BulkPeriods.SLOWING_FILES)
+                .setLevel0StopWritesTrigger(BulkPeriods.STOPPING_FILES)
                 .setMemtableWholeKeyFiltering(true)
                 .setMemtablePrefixBloomSizeRatio(0.02)
                 .setParanoidChecks(true)
@@ -241,6 +243,7 @@ final class RocksDatabase implements AutoCloseable {
         while (true) {
             try {
                 database.write(options, changes);
+                reclaimer.written(changes.getDataSize());
                 return;
             } catch (RocksDBException e) {
                 if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {

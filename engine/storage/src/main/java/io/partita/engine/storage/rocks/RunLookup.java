@@ -20,12 +20,13 @@ final class RunLookup {
     /** More than a batch of a reader has. */
     private static final int FEWEST_KEYS = 128;
 
-    /** So many steps cost about as much as a lookup. */
+    /** So many steps cost about as much as a lookup. That of an absent key costs only one, because the filters answer it. */
     private static final int MOST_STEPS = 8;
 
     /** Ascending keys of a table pass through so many buckets. */
     private static final int FREE_SEEKS = 8;
 
+    private static final int FREE_STEPS = (FREE_SEEKS + 1) * (MOST_STEPS + 1);
     private static final int KEYS_FOR_A_SEEK = 8;
     private static final int MOST_TOMBSTONES = 256;
 
@@ -57,9 +58,12 @@ final class RunLookup {
             entries.seek(keys.get(0));
             byte[] stored = keyAt(entries);
             int seeks = 0;
+            int stepsLeft = FREE_STEPS;
             for (byte[] key : keys) {
                 for (int steps = 0; stored != null && KeyOrder.compare(stored, key) < 0; steps++) {
-                    if (steps < MOST_STEPS) {
+                    if (--stepsLeft < 0) {
+                        return values;
+                    } else if (steps < MOST_STEPS) {
                         entries.next();
                     } else if (++seeks > FREE_SEEKS + values.size() / KEYS_FOR_A_SEEK) {
                         return values;
@@ -68,7 +72,9 @@ final class RunLookup {
                     }
                     stored = keyAt(entries);
                 }
-                values.add(Arrays.equals(stored, key) ? entries.value() : null);
+                boolean isFound = Arrays.equals(stored, key);
+                stepsLeft += isFound ? MOST_STEPS : 1;
+                values.add(isFound ? entries.value() : null);
             }
             return values;
         } catch (RocksDBException incomplete) {

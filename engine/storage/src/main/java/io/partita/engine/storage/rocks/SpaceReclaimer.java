@@ -41,6 +41,7 @@ final class SpaceReclaimer implements AutoCloseable {
 
     private final RocksDB database;
     private final Runnable afterCompaction;
+    private final BulkPeriods bulk;
     private final ScheduledThreadPoolExecutor thread;
 
     /** What a snapshot has kept lies in the last level, which a compaction would otherwise leave alone. */
@@ -61,6 +62,7 @@ final class SpaceReclaimer implements AutoCloseable {
 
     SpaceReclaimer(RocksDB database, Runnable afterCompaction) {
         this.database = database;
+        this.bulk = new BulkPeriods(database);
         this.afterCompaction = afterCompaction;
         this.thread = new ScheduledThreadPoolExecutor(
                 1,
@@ -73,6 +75,12 @@ final class SpaceReclaimer implements AutoCloseable {
         thread.setKeepAliveTime(1, TimeUnit.MINUTES);
         thread.allowCoreThreadTimeOut(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    void written(long batchBytes) {
+        if (bulk.written(batchBytes)) {
+            wake();
+        }
     }
 
     void deleted(byte[] key) {
@@ -93,6 +101,12 @@ final class SpaceReclaimer implements AutoCloseable {
 
     private void reclaim() {
         isScheduled.set(false);
+        if (bulk.look()) {
+            wake();
+        }
+        if (bulk.delaysReclaiming()) {
+            return;
+        }
         try {
             while (!hindered.isEmpty() && !hasSnapshotBefore(hindered.element().sequence())) {
                 repeat(hindered.remove());

@@ -38,10 +38,6 @@ record DraftVerdict(List<Fate> tables, long end, long rows) {
      */
     record Fate(String held, String name, boolean isEmptied, Conversion conversion) {
 
-        static Fate dropped(String held) {
-            return new Fate(held, "", false, Conversion.NONE);
-        }
-
         boolean isOfGuards() {
             return GuardOwners.isGuardTable(held);
         }

@@ -1,6 +1,7 @@
 package io.partita.planner.execute.schema.change;
 
 import io.partita.engine.api.background.WriteBehind;
+import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
@@ -321,7 +322,9 @@ public final class TableChanges {
                         Item.of(Hidden.without(((AttributeValue.MapValue) row).entries())),
                         context.reads().arguments());
                 WriteKeys.require(table, item);
-                chunks.add(table.rowRules().complete(item), item.sizeBytes());
+                // The writing thread has more to do, so this one encodes the row.
+                Item stored = ItemEncoding.withBytes(table.rowRules().complete(item));
+                chunks.add(stored, stored.sizeBytes());
             }
             chunks.flush();
         }

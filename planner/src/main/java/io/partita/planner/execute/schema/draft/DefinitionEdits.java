@@ -23,7 +23,7 @@ record DefinitionEdits(DraftTables tables, DraftReads reads) {
 
     /** Whether a write waits here. Samples, and the next number of a sequence that all clients see, belong to no transaction. */
     boolean takes(WriteRequest write) {
-        return DraftTables.isShared(write.table())
+        return SystemTable.isShared(write.table())
                 && SystemTable.holdsDefinitions(write.table())
                 && !(write instanceof WriteRequest.UpdateItem update
                         && update.update().actions().stream().allMatch(Update.Add.class::isInstance)

@@ -40,6 +40,7 @@ import io.partita.engine.api.request.WriteResponse;
 import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
@@ -112,7 +113,7 @@ public final class DraftStore implements ItemStore {
 
     /** Keeps the other writers from a table. */
     public void hold(String table) {
-        if (!DraftTables.isShared(table)) {
+        if (!SystemTable.isShared(table)) {
             tables.locked(() -> tables.take(table));
         }
     }
@@ -153,7 +154,7 @@ public final class DraftStore implements ItemStore {
         return tables.locked(tables::publication);
     }
 
-    /** Waits while the engine folds the rows of the committed draft into their tables. No other client waits for that. */
+    /** Waits until streams and histories have the rows of the committed draft. No other client waits for that. */
     public void finish(Execution execution) {
         tables.forks.end(execution);
     }
@@ -221,7 +222,7 @@ public final class DraftStore implements ItemStore {
         for (WriteRequest write : writes) {
             Slot slot = slots.computeIfAbsent(
                             write.table(),
-                            table -> DraftTables.isShared(table)
+                            table -> SystemTable.isShared(table)
                                     ? Optional.empty()
                                     : Optional.of(tables.locked(() -> forWriting(table, writes.size()))))
                     .orElse(null);

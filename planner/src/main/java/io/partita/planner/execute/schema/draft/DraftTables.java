@@ -126,11 +126,6 @@ final class DraftTables {
                 .anyMatch(mark -> mark.state.tables().values().stream().anyMatch(slot -> fork.equals(slot.fork())));
     }
 
-    /** Whether a table is one of the driver's own, which no draft can hold. */
-    static boolean isShared(String table) {
-        return SystemTable.isShared(table);
-    }
-
     /** No description has a fence, because the store checks none of the draft's writes. */
     TableDescription describe(String name) {
         Slot slot = state.find(name);
@@ -179,7 +174,7 @@ final class DraftTables {
         Slot slot = state.find(name);
         if (slot != null) {
             return slot;
-        } else if (isShared(name)) {
+        } else if (SystemTable.isShared(name)) {
             throw refusal("a change of " + name);
         }
         TableDescription known = describe(name);
@@ -285,7 +280,7 @@ final class DraftTables {
     }
 
     TableDescription create(TableDefinition definition) {
-        if (isShared(definition.name())) {
+        if (SystemTable.isShared(definition.name())) {
             return base.createTable(definition);
         }
         TableValidation.check(definition);

@@ -91,4 +91,35 @@ class ForkedRowsTest {
                     .hasFieldOrPropertyWithValue("SQLState", "23505");
         }
     }
+
+    /** The rows are so many bytes that the engine is still folding them when the next statement begins. */
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource(delimiter = '|', textBlock = """
+            CREATE UNIQUE INDEX by_n ON wide (n) | SELECT id FROM wide WHERE n = -150 | 150
+            CREATE INDEX by_abs ON wide (ABS(n)) | SELECT id FROM wide WHERE ABS(n) = 150 | 150
+            DROP INDEX by_code | SELECT n FROM wide WHERE code = 150 | -150
+            ALTER TABLE wide RENAME COLUMN n TO m | SELECT SUM(m) FROM wide WHERE code > 0 | -20100
+            ALTER TABLE wide ALTER COLUMN n TYPE TEXT | SELECT n FROM wide WHERE code = 150 | -150
+            ALTER TABLE wide ADD CHECK (n < 0) | SELECT SUM(n) FROM wide | -20100
+            ALTER TABLE wide DROP COLUMN note | SELECT SUM(n) FROM wide | -20100
+            DELETE FROM wide WHERE n < -1 | SELECT SUM(n) FROM wide WHERE code > 0 | -1
+            TRUNCATE wide | SELECT COUNT(n) FROM wide WHERE code > 0 | 0
+            DROP TABLE wide; CREATE TABLE wide (id INT PRIMARY KEY) | SELECT COUNT(*) FROM wide | 0
+            """)
+    void theNextStatementNeedNotWaitForTheFolding(String next, String query, String result) throws SQLException {
+        try (Client own = new Client("jdbc:partita:mem:?edition=2&dialect=postgresql&scanPolicy=allow")) {
+            own.script("""
+                    CREATE TABLE wide (id INT PRIMARY KEY, n INT, code INT, note TEXT)
+                    CREATE INDEX by_code ON wide (code)
+                    INSERT INTO wide SELECT i, 0, i, REPEAT('x', 100000) FROM generate_series(1, 200) g (i)
+                    BEGIN
+                    COMMENT ON TABLE wide IS 'forked'
+                    UPDATE wide SET n = -id
+                    COMMIT""");
+            assertThat(own.script(next.replace("; ", "\n")).run(query)).containsExactly(result);
+            own.script("BEGIN\nCOMMENT ON TABLE wide IS 'folded'\nCOMMIT");
+            assertThat(own.run(query)).containsExactly(result);
+        }
+    }
 }
