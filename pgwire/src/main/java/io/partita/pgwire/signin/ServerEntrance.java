@@ -36,15 +36,18 @@ public final class ServerEntrance implements Entrance {
     private final SessionHost host;
     private final ConnectionSettings settings;
     private final Map<String, String> fallback;
+    private final OtherNodes others;
     private final Scram scram = new Scram();
 
     /** @param settings as {@link #settings} gives them */
     public ServerEntrance(SessionHost host, ConnectionSettings settings) {
-        this(host, settings, Map.of());
+        this(host, settings, Map.of(), OtherNodes.NONE);
     }
 
     /** @param fallback the values for a database that stores none */
-    public ServerEntrance(SessionHost host, ConnectionSettings settings, Map<String, String> fallback) {
+    public ServerEntrance(
+            SessionHost host, ConnectionSettings settings, Map<String, String> fallback, OtherNodes others) {
+        this.others = others;
         this.fallback = Map.copyOf(fallback);
         this.host = host;
         this.settings = settings;
@@ -93,7 +96,8 @@ public final class ServerEntrance implements Entrance {
                 DirectConnection.to(
                         workspace,
                         own,
-                        workspace.store().databaseSettings(own.prefix()).orElse(fallback)),
+                        workspace.store().databaseSettings(own.prefix()).orElse(fallback),
+                        workspace.store().capabilities().awaitsForks() ? others.lease(host, name, holder) : null),
                 new SessionOrigin(
                         Objects.requireNonNullElse(user.name(), ""),
                         Objects.requireNonNullElse(user.name(), name),

@@ -5,6 +5,7 @@ import io.partita.tck.fixtures.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,11 @@ final class ProcessCluster implements AutoCloseable {
     /** What a process secures its connections to others with from its next start on, or null for nothing. */
     void configure(int node, @Nullable ClusterCertificates certificates) throws IOException {
         Files.writeString(file(node), configuration(node, certificates));
+    }
+
+    /** Gives one process further lines of configuration. */
+    void addOptions(int node, String lines) throws IOException {
+        Files.writeString(file(node), lines, StandardOpenOption.APPEND);
     }
 
     private String configuration(int node, @Nullable ClusterCertificates certificates) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
+import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -105,7 +106,7 @@ class RollingRestartTest {
         }
     }
 
-    /** Both drivers begin at the upgraded node, which can run no draft yet. */
+    /** All clients begin at the upgraded node, which can run no draft yet. */
     @Test
     @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -121,6 +122,8 @@ class RollingRestartTest {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
             cluster.node(1).install(jar);
             cluster.node(2).install(jar);
+            int port = FreePorts.one();
+            cluster.addOptions(0, "pg-port = " + port + "\nedition = 2\n");
             cluster.start();
             String all = cluster.patientUrlOfAll();
             String upgraded = cluster.patientUrlOfOnly(0);
@@ -128,6 +131,8 @@ class RollingRestartTest {
             migrate(current, all, "in_session");
             migrate(current, all + "&execution=driver", "in_driver");
             migrate(released, upgraded + "&execution=server", "of_released");
+            String ofPort = "jdbc:postgresql://127.0.0.1:" + port + "/partita?user=any";
+            migrate(DriverManager.getDriver(ofPort), ofPort, "at_port");
             assertThatThrownBy(() -> migrate(current, upgraded, "refused"))
                     .hasMessageContaining("finish the upgrade")
                     .hasFieldOrPropertyWithValue("SQLState", "42P99");

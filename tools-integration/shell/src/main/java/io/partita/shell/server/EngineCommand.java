@@ -172,7 +172,7 @@ abstract class EngineCommand extends ServingCommand {
         if (server.sessions() != null && server.sessions().service().registry() instanceof SessionRegistry registry) {
             new SessionMetrics(metrics()).register(registry);
         }
-        PostgresqlListener listener = postgresql.open(server, options);
+        PostgresqlListener listener = postgresql.open(server, options, otherNodes());
         return listener == null
                 ? List.of()
                 : List.of(postgresql.greeting(closeAtStop(listener), options.authentication() != Authentication.NONE));
