@@ -1,5 +1,6 @@
 package io.partita.planner;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lease.Leases;
@@ -333,4 +334,7 @@ public final class QueryEngine implements AutoCloseable {
             return ViewDefinitionBinder.columns(view, ofConnection);
         }
     }
+
+/** Where a cluster keeps the colocated tables of this database. */
+public DatabaseHome home() { return transactions.store().catalogWatch().homeOf(""); }
 }

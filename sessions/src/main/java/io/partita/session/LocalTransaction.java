@@ -265,7 +265,7 @@ public final class LocalTransaction implements SessionTransaction {
             RequestToken given = new RequestToken(token);
             return new DraftedCommit(draft, given.isUnique() ? given : RequestToken.unique(UUID.fromString(token)));
         }
-        Commit commit = transaction.end(token);
+        Commit commit = transaction.end(RequestToken.near(engine.home(), token));
         return commit == null ? null : new LocalCommit(engine, commit);
     }
 

@@ -219,7 +219,7 @@ final class RemoteTransaction implements SessionTransaction {
                     : new RemoteCommit(
                             session,
                             bound,
-                            RequestToken.unique(UUID.fromString(token)),
+                            new RequestToken(bound.home().steer(RequestToken.unique(UUID.fromString(token)).text())),
                             imitation != null,
                             sparesLocks && bound.canSpareLocks());
         } finally {

@@ -1,5 +1,6 @@
 package io.partita.session.client;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.session.SessionFrame;
@@ -44,6 +45,7 @@ final class SessionChannel {
     private final Queue<SessionRequest> releases = new ConcurrentLinkedQueue<>();
 
     private long lastSign;
+private boolean hasReplied;
 
     SessionChannel(SessionLink link, Protocol protocol, SessionSource source) {
         this.messages = new Messages(protocol);
@@ -106,7 +108,9 @@ final class SessionChannel {
         }
     }
 
-    boolean canSpareLocks() {
+    DatabaseHome home() { return standing.home(); }
+
+boolean canSpareLocks() {
         return messages.canSpareLocks();
     }
 
@@ -125,7 +129,7 @@ final class SessionChannel {
             link.send(frame);
             isSent = true;
             Reply reply = awaitReply(limit);
-            standing = reply.standing();
+            if (!hasReplied || !home().equals(reply.standing().home())) { source.dialler().prefer(source.tablePrefix(), reply.standing().home()); } hasReplied = true; standing = reply.standing();
             if (reply.isCutOff()) {
                 link.avoidNode();
             }

@@ -1,5 +1,6 @@
 package io.partita.session.service;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
@@ -123,7 +124,7 @@ final class SessionState {
         return messages.of(new Reply(
                 result,
                 statement == null ? Reply.Effects.NONE : statement.effects(),
-                new Reply.Standing(transaction.held(), results.size(), isEmpty())));
+                new Reply.Standing(transaction.held(), results.size(), isEmpty(), workspace.isOpen() ? workspace.engine().home() : DatabaseHome.NONE)));
     }
 
     private Payload perform(SessionRequest request) {

@@ -1,5 +1,6 @@
 package io.partita.session.wire;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.DrawnNumbers;
@@ -32,8 +33,8 @@ public record Reply(Payload payload, Effects effects, Standing standing) {
      *
      * @param isEmpty whether the client loses nothing if it leaves
      */
-    public record Standing(Held held, int openResults, boolean isEmpty) {
-        public static final Standing NEW = new Standing(Held.NOTHING, 0, true);
+    public record Standing(Held held, int openResults, boolean isEmpty, DatabaseHome home) {
+        public static final Standing NEW = new Standing(Held.NOTHING, 0, true, DatabaseHome.NONE);
     }
 
     /** Whether the request, or each entry of its batch, has failed because the node cannot reach the data. */

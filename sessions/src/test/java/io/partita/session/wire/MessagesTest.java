@@ -1,5 +1,6 @@
 package io.partita.session.wire;
 
+import io.partita.engine.api.table.DatabaseHome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,7 +52,7 @@ class MessagesTest {
                     new DrawnNumbers.Values(Map.of("s", 1L), "s"),
                     5,
                     List.of()),
-            new Reply.Standing(Reply.Held.WORK, 1, false));
+            new Reply.Standing(Reply.Held.WORK, 1, false, DatabaseHome.NONE));
 
     static SessionRequest execute(List<@Nullable AttributeValue> values) {
         return new SessionRequest.Execute(

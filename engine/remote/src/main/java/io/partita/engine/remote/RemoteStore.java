@@ -1,5 +1,6 @@
 package io.partita.engine.remote;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.DatabaseSettings;
@@ -335,6 +336,9 @@ final class RemoteStore implements ItemStore, SessionDialler {
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
         return nodes.dial(protocol, tablePrefix);
     }
+
+@Override
+public void prefer(String tablePrefix, DatabaseHome home) { nodes.prefer(tablePrefix, home); }
 
     @Override
     public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {

@@ -1,5 +1,6 @@
 package io.partita.planner.model.catalog;
 
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.table.ColumnDefault;
@@ -291,7 +292,7 @@ public final class DefinitionText {
         if (!TableTraits.indexesUniques(table.tags())) {
             options.put(TableTraits.UNIQUE_INDEXES_OPTION, "false");
         }
-        if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
+        if (PlacementOption.of(table) != PlacementOption.AUTO) { options.put(PlacementOption.NAME, PlacementOption.of(table).text()); } if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
             options.put(Ordering.OPTION, "false");
         } else if (Ordering.hasOrderedKey(table) && !(table.key().ordered() && TableTraits.isSqlTable(table))) {
             options.put(Ordering.OPTION, "true");

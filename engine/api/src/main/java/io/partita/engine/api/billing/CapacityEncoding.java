@@ -207,7 +207,7 @@ public final class CapacityEncoding {
                                         "set",
                                         AttributeValue.of(use.replicaSet()),
                                         "units",
-                                        number(use.unitsPerSecond()))))));
+                                        number(use.unitsPerSecond()), "placement", AttributeValue.of(use.placement()), "reason", AttributeValue.of(use.reason()))))));
     }
 
     public static List<PartitionUse> partitions(StoredMap document) {
@@ -218,7 +218,7 @@ public final class CapacityEncoding {
                         each.number("first"),
                         each.number("last"),
                         Math.toIntExact(each.number("set")),
-                        each.fraction("units")))
+                        each.fraction("units"), each.has("placement") ? each.text("placement") : "", each.has("reason") ? each.text("reason") : ""))
                 .toList();
     }
 

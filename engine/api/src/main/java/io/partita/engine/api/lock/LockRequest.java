@@ -47,7 +47,10 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         /** Releases all locks of the owner. */
         END,
         /** Asks a replica set which owners wait for which. Only nodes may ask. */
-        WAITS;
+        WAITS,
+
+/** Gives a replica set the locks of rows that are moving to it. Only nodes may ask. */
+INHERIT;
 
         public boolean queues() {
             return this == AWAIT || this == POLL || this == INSIST;

@@ -1,5 +1,7 @@
 package io.partita.engine.api.request;
 
+import io.partita.engine.api.table.DatabaseHome;
+import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
@@ -29,4 +31,9 @@ public record RequestToken(String text, String variant) {
     public boolean isUnique() {
         return text.length() == MAX_LENGTH && text.startsWith(UNIQUE_PREFIX);
     }
+
+/** Returns a token that lives in the home of a database, for a random text. One that is unique stays, because its maker may settle it. */
+public static String near(DatabaseHome home, String random) {
+return home.position() < 0 || new RequestToken(random).isUnique() ? random : home.steer(unique(UUID.nameUUIDFromBytes(random.getBytes(StandardCharsets.UTF_8))).text());
+}
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.api.scope;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.List;
@@ -45,4 +46,7 @@ record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogW
     public void publish() {
         watch.publish();
     }
+
+@Override
+public DatabaseHome homeOf(String table) { return watch.homeOf(prefix.text() + table); }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.api.session;
 
+import io.partita.engine.api.table.DatabaseHome;
 import org.jspecify.annotations.Nullable;
 
 /** A store whose endpoint may have sessions. */
@@ -24,4 +25,7 @@ public interface SessionDialler {
     default @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
         return null;
     }
+
+/** Lets the sessions of a database move to the leader of its home, as soon as they hold nothing. It sends nothing. */
+default void prefer(String tablePrefix, DatabaseHome home) {}
 }

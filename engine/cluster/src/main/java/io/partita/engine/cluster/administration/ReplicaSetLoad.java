@@ -32,7 +32,7 @@ record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand) {
      */
     record Hosted(int id, int keyspace, long demand, long bytes) {}
 
-    /** What the sets host that take partitions, in the order of their ids. */
+    /** What the sets that take partitions host of spread tables, in the order of their ids. */
     static List<ReplicaSetLoad> all(ClusterState state, Catalog catalog, KnownLoads loads) {
         Map<Integer, List<Hosted>> hosted = new TreeMap<>();
         for (ReplicaSetMembers set : state.sets()) {
@@ -42,7 +42,7 @@ record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand) {
         }
         for (PartitionPlace place : catalog.partitions().values()) {
             List<Hosted> partitions = hosted.get(place.partition().replicaSetId());
-            if (partitions != null) {
+            if (partitions != null && !place.table().locality().isColocated()) {
                 partitions.add(new Hosted(
                         place.partition().id(),
                         place.keyspace().id(),

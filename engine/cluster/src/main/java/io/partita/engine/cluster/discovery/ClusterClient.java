@@ -106,7 +106,9 @@ public final class ClusterClient {
                 });
     }
 
-    /** The id of this process's node. */
+    public Pending<NodeUsage> usage(HostAndPort to) { return ask(to, new ClusterRequest.OfUsage()).map(NodeUsage::decode); }
+
+/** The id of this process's node. */
     public String node() {
         return node;
     }

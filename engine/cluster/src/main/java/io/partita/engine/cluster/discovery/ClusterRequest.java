@@ -53,4 +53,7 @@ sealed interface ClusterRequest {
 
     /** Asks the registry of sessions of a node. */
     record OfSessions(ActivityRequest request) implements ClusterRequest {}
+
+/** Asks how busy a node is. It needs feature level 6. */
+record OfUsage() implements ClusterRequest {}
 }

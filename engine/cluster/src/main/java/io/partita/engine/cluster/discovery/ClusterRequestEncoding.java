@@ -30,6 +30,7 @@ import java.util.List;
  * capacity  length and bytes of the report
  * announce  version of the catalog
  * sessions  length and bytes of the request
+ * usage     nothing
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -44,6 +45,7 @@ final class ClusterRequestEncoding {
     private static final int USED_CAPACITY = FIRST_KIND + 6;
     private static final int ANNOUNCEMENT = FIRST_KIND + 7;
     private static final int OF_SESSIONS = FIRST_KIND + 8;
+private static final int OF_USAGE = FIRST_KIND + 9;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -80,7 +82,7 @@ final class ClusterRequestEncoding {
             writer.writeByte(APPLIED);
             writer.writeVariable(applied.replicaSetId());
         } else if (request instanceof Replicas) {
-            writer.writeByte(REPLICAS);
+            writer.writeByte(REPLICAS); } else if (request instanceof ClusterRequest.OfUsage) { writer.writeByte(OF_USAGE);
         } else if (request instanceof Measurement measurement) {
             writer.writeByte(MEASUREMENT);
             writer.writeVariable(measurement.replicaSetId());
@@ -127,7 +129,8 @@ final class ClusterRequestEncoding {
             }
             case CHANGE_MEMBERS -> new ChangeMembers(reader.readVariableInt(), members(reader));
             case APPLIED -> new Applied(reader.readVariableInt());
-            case REPLICAS -> new Replicas();
+            case OF_USAGE -> new ClusterRequest.OfUsage();
+case REPLICAS -> new Replicas();
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
             case SUPPORTED_LEVEL -> new SupportedLevel();
             case USED_CAPACITY -> new ClusterRequest.UsedCapacity(reader.readBytes());

@@ -57,4 +57,6 @@ public interface ClusterSource {
 
     /** Answers for the sessions of this process. */
     ActivityReport activity(ActivityRequest request);
+
+NodeUsage usage();
 }

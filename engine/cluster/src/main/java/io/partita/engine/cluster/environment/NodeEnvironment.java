@@ -1,12 +1,16 @@
 package io.partita.engine.cluster.environment;
 
+import java.util.function.DoubleSupplier;
 import io.partita.engine.consensus.Consensus;
 
-/** Everything through which one run of a node acts on its surroundings, waits, or learns the time. */
+/** Everything through which one run of a node acts on its surroundings, waits, or learns the time.
+ *
+ * @param processorLoad the busy share of the machine since it was asked last, from 0 to 1; negative if that is unknown
+ */
 public record NodeEnvironment(
         NodeNetwork network,
         Consensus consensus,
         NodeClock clock,
         NodeScheduler scheduler,
         NodeDisk disk,
-        Randomness random) {}
+        Randomness random, DoubleSupplier processorLoad) {}

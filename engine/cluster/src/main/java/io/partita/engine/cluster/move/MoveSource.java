@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.move;
 
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
@@ -15,8 +16,13 @@ import java.util.function.Supplier;
  * @param current its replica on this node, as it is now
  * @param readBarrier returns when that replica has applied every write that was acknowledged before the call
  * @param sets the targets
+ * @param locks of the set, which move with their rows
  */
-public record MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets) {
+public record MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets, LockQueues locks) {
+
+/** A set whose locks do not lie with their rows. */
+public MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets) { this(replicaSetId, current, readBarrier, sets, new LockQueues(() -> 0)); }
+
 
     Replica replica() {
         return current.get();

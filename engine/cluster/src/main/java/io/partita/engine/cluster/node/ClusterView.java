@@ -1,5 +1,8 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.partitions.metadata.ClusterNode;
+import io.partita.engine.api.table.DatabaseHome;
+import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
@@ -42,7 +45,8 @@ final class ClusterView implements CatalogSource, Metadata {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     private final HostedReplicas hosted;
-    private final RemoteReplicaSet metadata;
+    private final ClusterReplicaSets sets;
+private final RemoteReplicaSet metadata;
     private final ClusterClient client;
     private final Supplier<List<HostAndPort>> others;
     private final Waiting waiting;
@@ -52,18 +56,17 @@ final class ClusterView implements CatalogSource, Metadata {
     /**
      * A view that knows nothing yet but what this process's replica knows.
      *
-     * @param metadata the metadata set
+     * @param sets all replica sets
      * @param others the other processes that have a replica of it, or may know who has
      */
     ClusterView(
             HostedReplicas hosted,
-            RemoteReplicaSet metadata,
-            ClusterClient client,
+            ClusterReplicaSets sets, ClusterClient client,
             Supplier<List<HostAndPort>> others,
             NodeScheduler scheduler,
             LongSupplier nanoTime) {
         this.hosted = hosted;
-        this.metadata = metadata;
+        this.sets = sets; this.metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.client = client;
         this.others = others;
         this.waiting = scheduler;
@@ -272,4 +275,23 @@ final class ClusterView implements CatalogSource, Metadata {
     public int featureLevel() {
         return state().featureLevel();
     }
+
+@Override
+public DatabaseHome homeOf(String table) {
+Integer home = catalog().localities().ofSessions(table).orElse(null);
+ClusterNode leader = home == null ? null : leaderOf(home);
+List<Integer> ofTokens = state().tokenHomes().current();
+boolean takesClients = leader != null && leader.state() == ClusterNode.State.UP && leader.registration().roles().contains(NodeRegistration.Role.ROUTER) && leader.registration().clients() != null;
+return home == null ? DatabaseHome.NONE : new DatabaseHome(takesClients ? leader.registration().clients() : "", ofTokens.indexOf(home), ofTokens.size());
+}
+
+/** The node that leads a replica set, as far as this one knows without asking. */
+@Nullable ClusterNode leaderOf(int replicaSetId) {
+ClusterState state = state();
+String address = state.set(replicaSetId) == null ? "" : String.valueOf(sets.remote(replicaSetId).knownLeader());
+for (ClusterNode node : state.nodes()) {
+if (node.state() != ClusterNode.State.LEFT && node.registration().messages().equals(address)) { return node; }
+}
+return null;
+}
 }

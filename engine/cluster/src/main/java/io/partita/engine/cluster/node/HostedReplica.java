@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -89,10 +90,7 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
         this.waiting = scheduler;
         this.marks = new MarkedGroup(
                 new WitnessedGroup(writes, this, () -> parts.sets().remote(id), scheduler), this, stamps);
-        this.locks = new LockQueues(
-                nanoTime,
-                () -> new Tenure(
-                        id, group.leadingTerm(), parts.metadata().state().tokenHomes()));
+        this.locks = new LockQueues(nanoTime, () -> tenure(id));
         this.set = new LocalReplicaSet(
                 marks,
                 group::readable,
@@ -103,7 +101,7 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
                 new WriteOrder(marks, writes),
                 locks);
         this.moves = new OutgoingMoves(
-                new MoveSource(id, group::replica, group::readBarrier, parts.sets()),
+                new MoveSource(id, group::replica, group::readBarrier, parts.sets(), locks),
                 parts.changes()::accept,
                 sending,
                 nanoTime,
@@ -119,7 +117,12 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
         }
     }
 
-    private void wake() {
+    private Tenure tenure(int id) {
+ClusterState state = metadata.state();
+return new Tenure(id, group.leadingTerm(), state.tokenHomes(), state.featureLevel() < FeatureLevel.RUNS ? null : new Tenure.Catalogs(group.replica().catalog(), metadata.catalog()));
+}
+
+private void wake() {
         indexes.wake();
         moves.wake();
     }

@@ -1,5 +1,8 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.cluster.administration.Saturation;
+import java.util.Optional;
+import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -97,6 +100,7 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterReplicaSets sets;
     private final Supplier<List<HostAndPort>> others;
     private final ClusterView view;
+private final UsageWatch usage;
     private final CatalogChanges changes;
     private final BackedUpStore store;
     private final CapacityService capacity;
@@ -126,9 +130,9 @@ public final class NodeProcess implements AutoCloseable {
         this.watch = new HeartbeatWatch(nanoTime, options.part().lostAfter());
         this.client = new ClusterClient(network, identity.name(), REQUEST);
         this.sets = new ClusterReplicaSets(this::state, contacts(join), callerContext(nanoTime));
-        this.others = others();
+        this.others = others(); this.usage = new UsageWatch(environment.processorLoad(), client);
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
-        this.view = new ClusterView(hosted, metadata, client, others, scheduler, nanoTime);
+        this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
         this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(view);
@@ -172,7 +176,7 @@ public final class NodeProcess implements AutoCloseable {
                 sets,
                 new GroupChanges(view, sets, client),
                 watch,
-                options.part().splits(),
+                options.part().splits(), new Saturation(view::leaderOf, node -> Optional.ofNullable(usage.all().get(node)).map(NodeUsage::processorPercent), nanoTime),
                 failure -> scheduler.report("cluster maintenance", failure));
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
@@ -181,9 +185,7 @@ public final class NodeProcess implements AutoCloseable {
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
         Coordinator coordinator =
                 new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions);
-        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
-                catalog,
-                sets,
+        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(catalog, usage.counting(sets),
                 !options.indexes().read().isZero(),
                 coordinator,
                 new TableControl(catalog, changes, sets, clock, options.partitionsPerTable()),
@@ -283,7 +285,7 @@ public final class NodeProcess implements AutoCloseable {
     }
 
     private void listen(NodeSurvey survey) {
-        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity);
+        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));
@@ -323,7 +325,7 @@ public final class NodeProcess implements AutoCloseable {
 
     private void begin(Enrollment enrollment, ReplicaKeeper keeper, FeatureUpgrade upgrade) {
         Heartbeats heartbeats = new Heartbeats(identity.name(), view, client, others, watch, damagedReplicas);
-        LeadershipBalance balance = new LeadershipBalance(identity, hosted, view, client);
+        LeadershipBalance balance = new LeadershipBalance(identity, hosted, view, client, usage);
         opened.add(() -> {
             stopping = true;
             scheduler.stop();

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.activity.ActivitySource;
@@ -24,6 +25,7 @@ final class NodeSource implements ClusterSource {
     private final DamagedReplicas damagedReplicas;
     private final CapacityService capacity;
     private final ActivitySource sessions;
+private final UsageWatch usage;
     private volatile boolean stopping;
 
     NodeSource(
@@ -32,7 +34,7 @@ final class NodeSource implements ClusterSource {
             HeartbeatWatch watch,
             DamagedReplicas damagedReplicas,
             CapacityService capacity,
-            ActivitySource sessions) {
+            ActivitySource sessions, UsageWatch usage) { this.usage = usage;
         this.sessions = sessions;
         this.capacity = capacity;
         this.view = view;
@@ -101,7 +103,10 @@ final class NodeSource implements ClusterSource {
         return sessions.answer(request);
     }
 
-    private HostedReplica group(int replicaSetId) {
+    @Override
+public NodeUsage usage() { return usage.own(); }
+
+private HostedReplica group(int replicaSetId) {
         HostedReplica group = hosted.group(replicaSetId);
         if (group == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node has no replica of set " + replicaSetId);

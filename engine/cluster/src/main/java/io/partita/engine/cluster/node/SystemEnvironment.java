@@ -1,5 +1,7 @@
 package io.partita.engine.cluster.node;
 
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
 import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
@@ -34,6 +36,9 @@ final class SystemEnvironment {
                 NodeIdentity.peer(listen),
                 options.consensus()));
         NodeNetwork network = opened.add(new SocketNetwork(listen, options.messaging()));
-        return new NodeEnvironment(network, consensus, NodeClock.SYSTEM, new ThreadScheduler(), disk, random);
-    }
+        return new NodeEnvironment(network, consensus, NodeClock.SYSTEM, new ThreadScheduler(), disk, random, SystemEnvironment::processorLoad); }
+
+private static double processorLoad() {
+return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system ? system.getCpuLoad() : -1;
+}
 }

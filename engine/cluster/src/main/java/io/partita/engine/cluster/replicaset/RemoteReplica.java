@@ -1,5 +1,8 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.consensus.encoding.ReadEncoding;
+import io.partita.engine.api.encoding.ByteReader;
+import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -181,6 +184,14 @@ final class RemoteReplica implements ReplicaSet {
     public LockAnswer lock(LockRequest request) {
         return ask(new ReplicaSetRequest.StepLocks(replicaSetId, request), LockAnswer::decode);
     }
+
+@Override
+public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
+return ask(new ReplicaSetRequest.LockAndRead(replicaSetId, request, storageKeys), content -> {
+ByteReader reader = new ByteReader(content, 0, content.length, "An answer with locks and rows");
+return new LocksWithRows(LockAnswer.decode(reader.readBytes()), ReadEncoding.decodeItems(reader.readBytes()).get());
+});
+}
 
     @Override
     public void endTransactions(int table) {

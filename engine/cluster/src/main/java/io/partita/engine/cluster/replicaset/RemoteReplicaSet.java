@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.replicaset;
 
+import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -222,6 +223,12 @@ public final class RemoteReplicaSet implements ReplicaSet {
     public LockAnswer lock(LockRequest request) {
         return read(true, asked -> members.leading(asked).lock(request));
     }
+
+@Override
+public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) { return read(true, asked -> members.leading(asked).lockAndRead(request, storageKeys)); }
+
+/** Where the leader takes requests, as far as this process knows without asking. */
+public @Nullable HostAndPort knownLeader() { return members.leader(); }
 
     @Override
     public void endTransactions(int table) {

@@ -44,7 +44,10 @@ sealed interface ReplicaSetRequest {
     /** To take, await or end locks; of the leader. */
     record StepLocks(int replicaSetId, LockRequest request) implements ReplicaSetRequest {}
 
-    /** To do a step of a view. */
+    /** To take locks without waiting, and to read their rows; of the leader. */
+record LockAndRead(int replicaSetId, LockRequest request, List<byte[]> storageKeys) implements ReplicaSetRequest {}
+
+/** To do a step of a view. */
     record StepView(int replicaSetId, ViewStep step) implements ReplicaSetRequest {}
 
     /** For items, a page or a count in a view. */

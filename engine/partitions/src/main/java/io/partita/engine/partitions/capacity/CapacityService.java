@@ -1,5 +1,8 @@
 package io.partita.engine.partitions.capacity;
 
+import io.partita.engine.api.table.PlacementOption;
+import io.partita.engine.partitions.catalog.Placement;
+import java.util.Set;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.CapacityTotals;
@@ -131,7 +134,7 @@ public final class CapacityService implements Capacity {
                                 partition.range().first(),
                                 partition.range().last(),
                                 partition.replicaSetId(),
-                                Math.max(0, rates[i]));
+                                Math.max(0, rates[i]), placementOf(table), isInOnlySet(table) ? "the store has one replica set" : table.locality().cause().words());
                     });
                 })
                 .toList();
@@ -155,4 +158,11 @@ public final class CapacityService implements Capacity {
     boolean throttles() {
         return context.options().throttles();
     }
+
+private static boolean isInOnlySet(Table table) { return table.allReplicaSetIds().equals(Set.copyOf(Placement.EMBEDDED.sets())); }
+
+private static String placementOf(Table table) {
+if (isInOnlySet(table) || table.isGatheredIn(table.locality().home())) { return PlacementOption.COLOCATED.text(); }
+return table.locality().isColocated() ? "gathering" : PlacementOption.SPREAD.text();
+}
 }

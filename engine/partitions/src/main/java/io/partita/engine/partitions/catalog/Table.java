@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.catalog;
 
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.gate.UniqueIndexes;
@@ -40,6 +41,8 @@ public final class Table {
     private final TimeToLive timeToLive;
     private final RecoveryPeriod recovery;
     private final ForkState forkState;
+private final Locality locality;
+private final boolean isGathered;
     private final @Nullable ForkName forkName;
     private final @Nullable Journal journal;
     private final Keyspace items;
@@ -76,7 +79,7 @@ public final class Table {
         this.reserved = definition.schema().reserved();
         this.localIndexes =
                 this.indexes.stream().filter(index -> !index.isGlobal()).toList();
-        this.globalIndexes = this.indexes.stream().filter(Index::isGlobal).toList();
+        this.globalIndexes = this.indexes.stream().filter(Index::isGlobal).toList(); this.locality = revision.locality(); this.isGathered = locality.isColocated() && allReplicaSetIds().equals(Set.of(locality.home()));
     }
 
     /**
@@ -91,9 +94,9 @@ public final class Table {
             @Nullable SchemaRecord record,
             TimeToLive timeToLive,
             RecoveryPeriod recovery,
-            ForkState forkState) {
+            ForkState forkState, Locality locality) {
         Revision with(ForkState next) {
-            return new Revision(created, version, record, timeToLive, recovery, next);
+            return new Revision(created, version, record, timeToLive, recovery, next, locality);
         }
     }
 
@@ -175,7 +178,19 @@ public final class Table {
         return forkState;
     }
 
-    public boolean isFork() {
+    public Locality locality() { return locality; }
+
+/** Whether it is colocated in a replica set, which has all its partitions and sends none away. */
+public boolean isGatheredIn(int replicaSetId) { return isGathered && locality.home() == replicaSetId; }
+
+/** Whether a replica set of a cluster writes its index entries together with their items, once no change record waits. */
+public boolean hasEntriesWithItemsIn(int replicaSetId) {
+boolean has = isGatheredIn(replicaSetId);
+for (int i = 0; has && i < globalIndexes.size(); i++) { has = globalIndexes.get(i).status() == TableDescription.Status.ACTIVE; }
+return has;
+}
+
+public boolean isFork() {
         return forkName != null;
     }
 
@@ -238,7 +253,7 @@ public final class Table {
 
     /** The same at another version. */
     Revision revision(long newVersion) {
-        return new Revision(created, newVersion, record, timeToLive, recovery, forkState);
+        return new Revision(created, newVersion, record, timeToLive, recovery, forkState, locality);
     }
 
     /** Where the items lie. */
@@ -309,7 +324,7 @@ public final class Table {
                 isRewritten ? SchemaRecord.of(newDefinition) : record,
                 timeToLive,
                 recovery,
-                forkState);
+                forkState, locality);
         return new Table(
                 id(),
                 newDefinition,
@@ -351,7 +366,7 @@ public final class Table {
         return new Table(
                 id(),
                 definition,
-                new Revision(created, newVersion, record, newTimeToLive, recovery, forkState),
+                new Revision(created, newVersion, record, newTimeToLive, recovery, forkState, locality),
                 partitions,
                 indexes);
     }
@@ -360,7 +375,7 @@ public final class Table {
         return new Table(
                 id(),
                 definition,
-                new Revision(created, newVersion, record, timeToLive, newRecovery, forkState),
+                new Revision(created, newVersion, record, timeToLive, newRecovery, forkState, locality),
                 partitions,
                 indexes);
     }
@@ -369,7 +384,11 @@ public final class Table {
         return new Table(id(), definition, revision(newVersion).with(next), partitions, indexes);
     }
 
-    Table with(Index added, long newVersion) {
+    Table with(Locality next, long newVersion) {
+return new Table(id(), definition, new Revision(created, newVersion, record, timeToLive, recovery, forkState, next), partitions, indexes);
+}
+
+Table with(Index added, long newVersion) {
         List<Index> more = new ArrayList<>(indexes);
         more.add(added);
         return withIndexes(more, newVersion);

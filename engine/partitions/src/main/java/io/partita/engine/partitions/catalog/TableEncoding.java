@@ -26,7 +26,8 @@ import java.util.TreeMap;
 public final class TableEncoding {
     private static final String TIME_TO_LIVE = "timeToLive";
     private static final String RECOVERY = "recovery";
-    private static final String FORK_STATE = "forkState";
+    private static final String LOCALITY = "locality";
+private static final String FORK_STATE = "forkState";
 
     private TableEncoding() {}
 
@@ -54,7 +55,7 @@ public final class TableEncoding {
         if (!table.forkState().equals(ForkState.NONE)) {
             document.put(FORK_STATE, table.forkState().encode());
         }
-        return Item.of(document);
+        if (!table.locality().equals(Locality.NONE)) { document.put(LOCALITY, table.locality().encode()); } return Item.of(document);
     }
 
     /**
@@ -87,7 +88,7 @@ public final class TableEncoding {
                 schema == null ? null : new Table.SchemaRecord(schema, fault),
                 document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE,
                 document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE,
-                document.has(FORK_STATE) ? ForkState.decode(document.document(FORK_STATE)) : ForkState.NONE);
+                document.has(FORK_STATE) ? ForkState.decode(document.document(FORK_STATE)) : ForkState.NONE, document.has(LOCALITY) ? Locality.decode(document.document(LOCALITY)) : Locality.NONE);
 
         PartitionMap partitions = decodePartitions(document, key);
         return new Table(

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.lock;
 
+import java.util.IdentityHashMap;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -28,48 +29,43 @@ import java.util.stream.Collectors;
 /**
  * Brings each lock to its home, and finds deadlocks across homes. It keeps no state, so an owner may use any node for each step.
  *
- * <p>The hash of a row chooses its home. A weak lock of a table lies at a home that the hash of its owner chooses, and a strong one at
- * all homes. So the writers of a table have no home in common.
- *
- * @param homes those of tokens, which are the replica sets with data
  * @param queues asks the leader of a replica set
  */
-public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, LockAnswer> queues) {
+public record LockRouter(LockHomes homes, BiFunction<Integer, LockRequest, LockAnswer> queues) {
     public LockAnswer answer(LockRequest request) {
-        if (homes.current().size() == 1 && request.step() == Step.TRY) {
+        if (homes.isSingle() && request.step() == Step.TRY) {
             // The only home stops at the first lock that it cannot grant, so nothing has to be divided or given back.
-            LockAnswer answer = queues.apply(homes.current().get(0), request);
-            return new LockAnswer(answer.held(), answer.obstacle(), homes.current(), List.of());
+            LockAnswer answer = queues.apply(homes.all().get(0), request);
+            return new LockAnswer(answer.held(), answer.obstacle(), homes.all(), List.of());
         }
-        if (homes.current().size() == 1 && request.step() == Step.END) {
-            return askIfThere(homes.current().get(0), request);
+        if (homes.isSingle() && request.step() == Step.END) {
+            return askIfThere(homes.all().get(0), request);
         }
         return switch (request.step()) {
-            case TRY, CHECK, RECLAIM -> inOrder(request);
+            case TRY, RECLAIM -> inOrder(request);
+case CHECK -> request.locks().stream().anyMatch(homes::isAnywhere) ? checkEach(request) : inOrder(request);
             case AWAIT, POLL, INSIST -> await(request);
-            case RELEASE -> release(request, request.locks());
+            case RELEASE -> request.locks().stream().anyMatch(homes::isAnywhere) ? tellEach(named(request), home -> request) : release(request, shares(request));
             case RENEW, END ->
                 tellEach(
-                        homes.current().stream()
-                                .filter(home -> request.homes().isEmpty()
-                                        || request.homes().contains(home))
-                                .toList(),
+                        named(request),
                         home -> request);
-            case WAITS, FIND ->
-                throw StoreException.validation("Only a node may ask which owners wait, or hold an item");
+            case WAITS, FIND, INHERIT ->
+                throw StoreException.validation("Only a node may ask which owners wait or hold an item, and hand locks over");
         };
     }
 
-    private List<Integer> homesOf(Lock lock, String owner) {
-        PrimaryKey key = lock.key();
-        if (homes.current().size() == 1 || (key == null && !lock.mode().isWeak())) {
-            return homes.current();
-        }
-        if (key == null) {
-            return List.of(homes.of(owner));
-        }
-        return List.of(homeOf(lock, homes));
-    }
+    private List<Integer> named(LockRequest request) {
+return homes.all().stream().filter(home -> request.homes().isEmpty() || request.homes().contains(home)).toList();
+}
+
+private LockAnswer checkEach(LockRequest request) {
+int held = (int) request.locks().stream().takeWhile(lock -> {
+LockRequest one = request.with(Step.CHECK, List.of(lock));
+return homes.isAnywhere(lock) ? homes.ofTokens().current().stream().anyMatch(home -> askIfThere(home, one).held() == 1) : inOrder(one).held() == 1;
+}).count();
+return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obstacle.TAKEN);
+}
 
     /** Unlike the hash code of a value, that of its bytes is the same on every node. */
     static int homeOf(Lock row, TokenHomes homes) {
@@ -83,17 +79,15 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
     /** Returns what stands against a lock of which only the item is known. Each home is asked, because the item does not reveal its row. */
     Obstacle find(Lock lock) {
         LockRequest request = new LockRequest(Step.FIND, "a writer of an item", List.of(lock), List.of());
-        return homes.current().stream()
-                .map(home -> queues.apply(home, request).obstacle())
+        return homes.all().stream().map(home -> queues.apply(home, request).obstacle())
                 .filter(obstacle -> obstacle != Obstacle.NONE)
                 .findFirst()
                 .orElse(Obstacle.NONE);
     }
 
-    private Map<Integer, List<Lock>> shares(List<Lock> locks, String owner) {
+    private Map<Integer, List<Lock>> shares(LockRequest request) { List<Lock> locks = request.locks();
         Map<Integer, List<Lock>> shares = new TreeMap<>();
-        for (Lock lock : locks) {
-            homesOf(lock, owner)
+        for (int i = 0; i < locks.size(); i++) { Lock lock = locks.get(i); homes.of(lock, i + 1 < locks.size() ? locks.get(i + 1) : null, request.owner())
                     .forEach(home -> shares.computeIfAbsent(home, first -> new ArrayList<>())
                             .add(lock));
         }
@@ -103,13 +97,12 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
     /** The owner keeps no lock after the first one that it lacks. So programs that lock in the same order have no deadlock. */
     private LockAnswer inOrder(LockRequest request) {
         List<Lock> locks = request.locks();
-        Map<Integer, List<Lock>> shares = shares(locks, request.owner());
-        List<Lock> granted = new ArrayList<>();
+        Map<Integer, List<Lock>> shares = shares(request); Map<Integer, List<Lock>> granted = new TreeMap<>();
         int held = locks.size();
         Obstacle obstacle = Obstacle.NONE;
         for (Map.Entry<Integer, List<Lock>> share : shares.entrySet()) {
             LockAnswer answer = queues.apply(share.getKey(), request.with(request.step(), share.getValue()));
-            granted.addAll(share.getValue().subList(0, answer.held()));
+            granted.put(share.getKey(), share.getValue().subList(0, answer.held()));
             int lacked = answer.obstacle() == Obstacle.NONE
                     ? held
                     : locks.indexOf(share.getValue().get(answer.held()));
@@ -119,18 +112,13 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
             }
         }
         if (request.step() == Step.TRY && held < locks.size()) {
-            release(
-                    request,
-                    locks.stream()
-                            .skip(held)
-                            .filter(Set.copyOf(granted)::contains)
-                            .toList());
+            Set<Lock> later = Set.copyOf(locks.subList(held, locks.size())); granted.replaceAll((home, own) -> own.stream().filter(later::contains).toList()); granted.values().removeIf(List::isEmpty); release(request, granted);
         }
         return new LockAnswer(held, obstacle, List.copyOf(shares.keySet()), List.of());
     }
 
     private LockAnswer await(LockRequest request) {
-        List<Integer> asked = homesOf(request.locks().get(0), request.owner());
+        List<Integer> asked = homes.of(request.locks().get(0), null, request.owner());
         for (int home : asked) {
             Obstacle obstacle = queues.apply(home, request).obstacle();
             if (obstacle != Obstacle.NONE) {
@@ -144,18 +132,28 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
         return new LockAnswer(1, Obstacle.NONE, asked, List.of());
     }
 
-    private LockAnswer release(LockRequest request, List<Lock> locks) {
-        Map<Integer, List<Lock>> shares = shares(locks, request.owner());
+    private LockAnswer release(LockRequest request, Map<Integer, List<Lock>> shares) {
         return tellEach(shares.keySet(), home -> request.with(Step.RELEASE, shares.get(home)));
     }
 
     private LockAnswer tellEach(Collection<Integer> told, IntFunction<LockRequest> requests) {
-        return LockAnswer.of(
-                told.stream()
-                        .mapToInt(home -> askIfThere(home, requests.apply(home)).held())
-                        .sum(),
-                Obstacle.NONE);
-    }
+        IdentityHashMap<LockRequest, Set<Integer>> sent = new IdentityHashMap<>();
+int held = 0;
+for (int home : told) {
+LockRequest request = requests.apply(home);
+held += tell(home, request, sent.computeIfAbsent(request, first -> new HashSet<>()));
+}
+return LockAnswer.of(held, Obstacle.NONE);
+}
+
+/** Also tells the replica sets to which locks of the owner have moved. Returns how many locks they have counted together. */
+private int tell(int home, LockRequest request, Set<Integer> told) {
+if (!told.add(home)) { return 0; }
+LockAnswer answer = askIfThere(home, request);
+int held = answer.held();
+for (int heir : answer.homes()) { held += tell(heir, request, told); }
+return held;
+}
 
     /** A replica set without a leader has no locks. */
     private LockAnswer askIfThere(int home, LockRequest request) {
@@ -178,8 +176,7 @@ public record LockRouter(TokenHomes homes, BiFunction<Integer, LockRequest, Lock
 
     private Set<LockAnswer.Wait> waits(LockRequest request) {
         Set<LockAnswer.Wait> waits = new HashSet<>();
-        homes.current()
-                .forEach(home -> waits.addAll(
+        homes.all().forEach(home -> waits.addAll(
                         askIfThere(home, request.with(Step.WAITS, List.of())).waits()));
         return waits;
     }

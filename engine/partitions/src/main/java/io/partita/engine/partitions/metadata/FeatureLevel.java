@@ -20,7 +20,7 @@ public final class FeatureLevel {
     /** Release 0.5.0 adds conversions, kept locks, and the names that a change reserves. */
     public static final int CONVERSIONS = 5;
 
-    /** Release 0.6.0 adds sorted runs and forks of tables. */
+    /** Release 0.6.0 adds sorted runs, forks of tables, colocation, and locks at the leaders of their rows. */
     public static final int RUNS = 6;
 
     /** The highest level that this program supports. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.metadata;
 
+import java.util.Collection;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Catalog;
@@ -146,12 +147,12 @@ public final class PlacementPolicy {
     }
 
     /**
-     * Where the partitions of a new table or index go: those replica sets first that host the fewest.
+     * Where the partitions of a new table or index go: those replica sets first that host the fewest of spread tables.
      *
      * @throws StoreException UNAVAILABLE if no set takes partitions
      */
     public static Placement ofNewPartitions(ClusterState state, Catalog catalog) {
-        Map<Integer, Integer> hosted = partitionsByReplicaSet(catalog);
+        Map<Integer, Integer> hosted = countsOf(catalog.partitions().values().stream().filter(place -> !place.table().locality().isColocated()).toList());
         List<Integer> sets = state.sets().stream()
                 .filter(set ->
                         set.id() != ClusterState.METADATA_SET_ID && set.state() == ReplicaSetMembers.State.ACTIVE)
@@ -174,8 +175,9 @@ public final class PlacementPolicy {
 
     /** How many partitions each set hosts or is getting, of tables and of global indexes. */
     public static Map<Integer, Integer> partitionsByReplicaSet(Catalog catalog) {
-        Map<Integer, Integer> counts = new TreeMap<>();
-        for (PartitionPlace place : catalog.partitions().values()) {
+        return countsOf(catalog.partitions().values()); }
+
+private static Map<Integer, Integer> countsOf(Collection<PartitionPlace> places) { Map<Integer, Integer> counts = new TreeMap<>(); for (PartitionPlace place : places) {
             Partition partition = place.partition();
             counts.merge(partition.replicaSetId(), 1, Integer::sum);
             if (partition.relocation() != null) {

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.metadata;
 
+import io.partita.engine.api.table.DatabaseHome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +32,9 @@ public record TokenHomes(int epoch, List<Integer> current, List<Integer> earlier
         return earlier.isEmpty() || choose(earlier, token) == of(token) ? null : choose(earlier, token);
     }
 
-    /** All nodes must choose alike, so this never changes. */
+    
     private static int choose(List<Integer> homes, String token) {
-        return homes.get(Math.floorMod((token.hashCode() * 0x9E3779B97F4A7C15L) >> Integer.SIZE, homes.size()));
+        return homes.get(DatabaseHome.positionOf(token, homes.size()));
     }
 
     /** Whether a replica set has to stay for its tokens. */

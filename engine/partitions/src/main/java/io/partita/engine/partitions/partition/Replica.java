@@ -152,7 +152,7 @@ public final class Replica implements StateMachine {
 
         this.folding = new LayerFolding(stored, catalog, writes, statistics, shardWriter, time);
 
-        this.entries = new ImmediateEntries(writes, statistics, changes, isAlone);
+        this.entries = new ImmediateEntries(writes, statistics, changes, replicaSetId, isAlone);
 
         this.itemWriter = new ItemWriter(
                 catalog,
@@ -272,9 +272,9 @@ public final class Replica implements StateMachine {
         return changes;
     }
 
-    /** Whether it writes the entries of global indexes together with their items. */
+    /** Whether it is the only replica of a single engine. */
     public boolean isAlone() {
-        return entries.isEnabled();
+        return entries.isAlone();
     }
 
     public TouchedEntries touched() {

@@ -41,8 +41,8 @@ final class LocalCheck {
     }
 
     boolean passes() {
-        return check.reads().stream().allMatch(this::isCurrent)
-                && check.sources().stream().allMatch(this::isCurrent);
+        // A source may finish a transaction, whose entries a colocated index gets at once.
+return check.sources().stream().allMatch(this::isCurrent) && check.reads().stream().allMatch(this::isCurrent);
     }
 
     private boolean isCurrent(ReadCheck.Read read) {

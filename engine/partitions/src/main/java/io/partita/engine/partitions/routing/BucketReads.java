@@ -1,5 +1,10 @@
 package io.partita.engine.partitions.routing;
 
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import io.partita.engine.partitions.keyspace.Keyspace;
+import java.util.Collection;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
@@ -26,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one page of a range of an ordered key. A replica set that hosts all partitions merges the buckets itself.
- * Otherwise the router fetches each bucket in portions, and merges and evaluates them. It asks for the first
- * portions of all buckets before it waits for one. For one thread.
+ * Otherwise the router fetches the buckets of each set together, in portions, and merges and evaluates them. It asks for the first
+ * portions of all sets before it waits for one. For one thread.
  */
 final class BucketReads {
     private static final PageRequest.Evaluation STORED = new PageRequest.Evaluation(null, Projection.ALL, false, null);
@@ -62,9 +67,27 @@ final class BucketReads {
                 }
             }
         }
-        return BucketMerge.page(
-                request, null, () -> request.ranges().stream().map(Bucket::new).toArray(Bucket[]::new));
-    }
+        try {
+return merged(bySet());
+} catch (StoreException failure) {
+if (failure.code() != ErrorCode.MOVED || !(sets.apply(replicaSetId) instanceof SnapshotReads)) { throw failure; }
+return merged(request.ranges().stream().map(List::of).toList());
+}
+}
+
+private PartialPage merged(Collection<List<KeyRange>> groups) {
+return BucketMerge.page(request, null, () -> groups.stream().map(BucketWalk::new).toArray(BucketWalk[]::new));
+}
+
+/** Groups the stretches of buckets by their replica sets. One that lies in several sets stays by itself. */
+private Collection<List<KeyRange>> bySet() {
+Map<Object, List<KeyRange>> groups = new LinkedHashMap<>();
+for (KeyRange range : request.ranges()) {
+List<Integer> hosts = partitionsOf(range).stream().map(Partition::replicaSetId).distinct().toList();
+groups.computeIfAbsent(hosts.size() == 1 ? hosts : range, first -> new ArrayList<>()).add(range);
+}
+return groups.values();
+}
 
     private boolean isAllIn(int replicaSetId) {
         List<Partition> partitions = request.ranges().size() == 1 ? partitionsOf(request.range()) : map.partitions();
@@ -80,19 +103,18 @@ final class BucketReads {
         return map.partitions().subList(map.position(range.from()), map.position(range.to()) + 1);
     }
 
-    /** A walk over the stretch of one bucket, partition after partition. */
-    private final class Bucket implements OrderedStore.Entries {
+    /** A walk over the stretches of several buckets that one replica set merges, or over that of one bucket, partition after partition. */
+    private final class BucketWalk implements OrderedStore.Entries {
         private final Deque<Partition> partitions = new ArrayDeque<>();
-        private KeyRange rest;
+        private final boolean isMerged;
+private List<KeyRange> rest;
         private Iterator<Item> portion = Collections.emptyIterator();
         private @Nullable Item entry;
 
         /** The first portion, until it is taken. */
         private @Nullable Pending<PartialPage> first;
 
-        Bucket(KeyRange range) {
-            this.rest = range;
-            partitionsOf(range).forEach(request.descending() ? partitions::addFirst : partitions::addLast);
+        BucketWalk(List<KeyRange> ranges) { this.rest = ranges; this.isMerged = ranges.size() > 1; partitionsOf(ranges.get(0)).stream().limit(isMerged ? 1 : Long.MAX_VALUE).forEach(request.descending() ? partitions::addFirst : partitions::addLast);
             this.first = begin(partitions.getFirst());
         }
 
@@ -107,24 +129,27 @@ final class BucketReads {
         }
 
         private Pending<PartialPage> begin(Partition partition) {
-            KeyRange range = rest.intersection(request.keyspace().range(partition.range()));
+            List<KeyRange> ranges = isMerged ? rest : List.of(rest.get(0).intersection(request.keyspace().range(partition.range())));
             PageRequest.Bounds bounds = new PageRequest.Bounds(
-                    Math.min(
-                            request.bounds().entries(), request.bounds().entries() / KeySchema.BUCKETS + SPARE_ENTRIES),
-                    PORTION_BYTES);
+                    (int) Math.min(request.bounds().entries(), (long) ranges.size() * (request.bounds().entries() / KeySchema.BUCKETS + SPARE_ENTRIES)), ranges.size() * PORTION_BYTES);
             return sets.apply(partition.replicaSetId())
                     .beginRead(
-                            new PageRequest(request.keyspace(), range, request.descending(), STORED, bounds), strong);
+                            new PageRequest(request.keyspace(), ranges, request.descending(), STORED, bounds), strong);
         }
 
         private void take(PartialPage page) {
             portion = page.items().iterator();
-            if (page.lastKey() == null) {
-                partitions.removeFirst();
-            } else {
-                rest = rest.behind(keyOf(page.lastKey()), request.descending());
-            }
-        }
+            if (page.lastKey() == null) { partitions.removeFirst(); return; }
+rest = rest.stream().map(range -> after(page.lastKey(), range)).filter(range -> !range.isEmpty()).toList();
+if (rest.isEmpty()) { partitions.clear(); }
+}
+
+/** A merge has come to the same key in each bucket. */
+private KeyRange after(Item last, KeyRange range) {
+byte[] key = keyOf(last);
+System.arraycopy(range.from(), 0, key, 0, isMerged ? Keyspace.KEY_AT : 0);
+return range.behind(key, request.descending());
+}
 
         private byte[] keyOf(Item item) {
             return Objects.requireNonNull(request.keyspace().keyOf(item));

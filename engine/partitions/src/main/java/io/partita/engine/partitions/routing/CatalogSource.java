@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.CatalogWatch;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
@@ -81,4 +82,7 @@ public interface CatalogSource {
     default boolean hasCommitTimes() {
         return featureLevel() >= FeatureLevel.COMMIT_TIMES;
     }
+
+/** Does what {@link CatalogWatch#homeOf} says. */
+default DatabaseHome homeOf(String table) { return DatabaseHome.NONE; }
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.lock.GrantedRows;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
@@ -49,11 +50,16 @@ final class ItemReads {
     private GetResponse getOnce(GetRequest request, IntFunction<SetReads> reads) {
         Table table = snapshots.table(request.table(), request.snapshot());
         byte[] storageKey = storageKey(table, request);
-        return response(
-                request,
-                reads.apply(replicaSetId(table, storageKey))
-                        .get(storageKey, isStrong(request.consistent(), request.snapshot())));
-    }
+        SetReads set = reads.apply(replicaSetId(table, storageKey));
+List<@Nullable Item> granted = granted(set, List.of(storageKey), request.snapshot());
+return response(request, granted == null ? set.get(storageKey, isStrong(request.consistent(), request.snapshot())) : granted.get(0));
+}
+
+/** The rows if they have come with their locks, or null. */
+private static @Nullable List<@Nullable Item> granted(SetReads set, List<byte[]> storageKeys, @Nullable Snapshot snapshot) {
+GrantedRows rows = snapshot == null ? GrantedRows.current() : null;
+return rows == null ? null : rows.take(storageKeys, () -> set.getEach(storageKeys, true));
+}
 
     /** Resolves a table of a store of one process, or returns null if there is none of that name. */
     @Nullable
@@ -126,8 +132,7 @@ final class ItemReads {
                 return fromSeveralSets(request, table, storageKeys, reads);
             }
         }
-        return answer(
-                request, reads.apply(first).getEach(storageKeys, isStrong(request.consistent(), request.snapshot())));
+        List<@Nullable Item> granted = granted(reads.apply(first), storageKeys, request.snapshot()); return answer(request, granted != null ? granted : reads.apply(first).getEach(storageKeys, isStrong(request.consistent(), request.snapshot())));
     }
 
     private BatchGetResponse fromSeveralSets(

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.partitions.catalog.Catalog;
 
 /** A catalog as callers see it: without its hidden tables. */
@@ -38,4 +39,7 @@ public record PublishedTables(CatalogSource all) implements CatalogSource {
     public int featureLevel() {
         return all.featureLevel();
     }
+
+@Override
+public DatabaseHome homeOf(String table) { return all.homeOf(table); }
 }

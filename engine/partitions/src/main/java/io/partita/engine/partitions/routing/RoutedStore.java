@@ -69,7 +69,7 @@ public final class RoutedStore implements ItemStore {
     private final RoutedWatch watch;
     private final Drafts drafts;
     private final PublishingCommit publishing;
-    private final ReplicaSets sets;
+    private final RoutedLocks locks;
 
     /**
      * The store of some replica sets.
@@ -107,7 +107,7 @@ public final class RoutedStore implements ItemStore {
                         drafts.tables, sets, coordinator, new RangeValidation(named, snapshots, pageReads)),
                 watch,
                 coordinator.isAlone());
-        this.sets = sets;
+        this.locks = new RoutedLocks(named, sets, coordinator, this, table -> tables.mayHaveItems(table, coordinator.isAlone()));
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class RoutedStore implements ItemStore {
     public WriteResponse write(WriteRequest request) {
         Lock taken = ItemBridge.takenBy(request);
         if (taken != null && tables.hasKeptLocks()) {
-            return locks().take(taken, (WriteRequest.Put) request, itemWrites::write);
+            return locks.bridge().take(taken, (WriteRequest.Put) request, itemWrites::write);
         }
         WriteResponse response = itemWrites.write(request);
         watch.afterWrite(request);
@@ -240,7 +240,7 @@ public final class RoutedStore implements ItemStore {
         } else if (!tables.hasKeptLocks() && request.locks().stream().anyMatch(Lock::isKept)) {
             throw StoreException.validation("A node of an older release has no kept locks");
         }
-        return locks().answer(request);
+        return locks.answer(request);
     }
 
     @Override
@@ -248,14 +248,7 @@ public final class RoutedStore implements ItemStore {
         return drafts.answer(request);
     }
 
-    private ItemBridge locks() {
-        return new ItemBridge(
-                new LockRouter(
-                        coordinator.tokenHomes(),
-                        (home, share) -> sets.set(home).lock(share)),
-                this,
-                table -> tables.mayHaveItems(table, coordinator.isAlone()));
-    }
+    
 
     @Override
     public boolean settle(RequestToken token) {

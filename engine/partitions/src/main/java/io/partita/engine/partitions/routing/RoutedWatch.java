@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.routing;
 
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
@@ -82,4 +83,7 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
             });
         }
     }
+
+@Override
+public DatabaseHome homeOf(String table) { return source.homeOf(table); }
 }

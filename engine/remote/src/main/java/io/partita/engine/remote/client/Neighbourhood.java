@@ -1,5 +1,6 @@
 package io.partita.engine.remote.client;
 
+import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.remote.client.Introduction.NodeLocation;
 import java.net.URI;
@@ -27,6 +28,7 @@ final class Neighbourhood {
     private final Map<NodeClient, HostAndPort> aliases = new HashMap<>();
 
     private volatile List<NodeClient> order;
+private volatile Map<String, NodeClient> byOwnAddress = Map.of();
 
     Neighbourhood(String zone, List<NodeClient> named) {
         this.zone = zone;
@@ -75,11 +77,14 @@ final class Neighbourhood {
             }
             all().stream().filter(node -> isAt(node, address)).forEach(node -> zones.put(node, other.zone()));
         }
-        order = sorted();
+        order = sorted(); Map<String, NodeClient> addressed = new HashMap<>(); found.forEach((address, node) -> addressed.put(address.toString(), node)); aliases.forEach((node, address) -> addressed.merge(address.toString(), node, (one, other) -> named.contains(one) ? one : other)); byOwnAddress = addressed;
         return made;
     }
 
-    private boolean isNamed(HostAndPort address) {
+    /** The node that gives itself an address, or null. A client that has named its zone keeps its sessions there. */
+@Nullable NodeClient forSessions(String address) { return zone.isEmpty() ? byOwnAddress.get(address) : null; }
+
+private boolean isNamed(HostAndPort address) {
         return aliases.containsValue(address) || named.stream().anyMatch(node -> isAt(node, address));
     }
 

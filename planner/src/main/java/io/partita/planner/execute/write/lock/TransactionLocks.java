@@ -132,7 +132,8 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
         return rowsSince(before);
     }
 
-    private synchronized List<Lock> rowsSince(int mark) {
+    /** The locks of rows that it has taken after a mark, but no recorded one. */
+public synchronized List<Lock> rowsSince(int mark) {
         List<Lock> rows = new ArrayList<>();
         for (int i = mark; i < order.size(); i++) {
             if (order.get(i).key() != null) {

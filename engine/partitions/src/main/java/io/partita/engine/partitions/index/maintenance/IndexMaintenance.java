@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.index.maintenance;
 
+import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
@@ -46,7 +47,10 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     /** Well below the time that nodes wait for each other. */
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
-    private final IndexSource source;
+    /** The writes of a gathered table wait for so many change records. Steady writes would otherwise always find one, and add another. */
+private static final int LAST_RECORDS = 500;
+
+private final IndexSource source;
     private final BiConsumer<Table, Index> onFilled;
     private final BackgroundLoop loop;
     private final Bounds bounds;
@@ -278,8 +282,14 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
 
     @Override
     public boolean isShort(int partition) {
-        return source.changes().backlog(partition) < bounds.maxBacklog();
-    }
+        int backlog = source.changes().backlog(partition);
+return backlog < bounds.maxBacklog() && (backlog == 0 || backlog > LAST_RECORDS || !needsNoRecords(partition));
+}
+
+private boolean needsNoRecords(int partition) {
+PartitionPlace place = source.place(partition);
+return place != null && place.table().hasEntriesWithItemsIn(place.partition().replicaSetId());
+}
 
     @Override
     public void beforeWrite(int partition) {
@@ -290,8 +300,8 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
         while (!isShort(partition)) {
             long left = bounds.backlogWait().toNanos() - (waits.nanoTime().getAsLong() - start);
             Turn turn = left <= 0 ? Turn.FAILED : advance(partition, left, () -> !isShort(partition));
-            if (turn == Turn.IDLE) {
-                // The changes have been taken in, and are only yet to be removed here.
+            if (turn == Turn.IDLE || (turn == Turn.FAILED && source.changes().backlog(partition) < bounds.maxBacklog())) { // The changes are only yet to be removed here, or are no longer too many.
+
                 return;
             } else if (turn == Turn.FAILED) {
                 throw StoreException.indexBacklog(bounds.maxBacklog(), lastFailure);

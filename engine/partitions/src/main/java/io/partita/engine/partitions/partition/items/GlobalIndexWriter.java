@@ -123,7 +123,7 @@ public final class GlobalIndexWriter {
             throw CatalogRefusals.moved();
         }
         Index filled = target.index();
-        if (filled != null && (immediate.isFilled(filled) || isTakenOver(target.table(), filled))) {
+        if (filled != null && (immediate.isFilled(target.table(), filled) || isTakenOver(target.table(), filled))) {
             // Another thread has finished the filling, and these entries may be outdated by now.
             return Result.Done.DONE;
         } else if (progress(fill.route()) > fill.asOf()) {

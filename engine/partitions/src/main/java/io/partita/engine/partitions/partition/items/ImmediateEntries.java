@@ -1,5 +1,8 @@
 package io.partita.engine.partitions.partition.items;
 
+import org.jspecify.annotations.Nullable;
+import io.partita.engine.partitions.index.HiddenKeys;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
@@ -15,31 +18,31 @@ import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
 
 /**
- * Stages the entries of global indexes in the commit of their item, which then needs no change record. That takes a replica
- * that has all partitions and moves none, as in a store of one process.
+ * Stages the entries of global indexes in the commit of their item, which then needs no change record. A single engine always does so, and a
+ * replica set for the tables that are gathered in it. Its own catalog and change log decide, so all its replicas agree.
  */
 public final class ImmediateEntries {
     private final StagedWrites writes;
     private final Statistics statistics;
     private final ChangeLog changes;
-    private final boolean isEnabled;
+    private final int replicaSetId;
+private final boolean isAlone;
 
     private final TouchedEntries touched = new TouchedEntries();
 
-    public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, boolean isEnabled) {
+    public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, int replicaSetId, boolean isAlone) { this.replicaSetId = replicaSetId;
         this.writes = writes;
         this.statistics = statistics;
         this.changes = changes;
-        this.isEnabled = isEnabled;
+        this.isAlone = isAlone;
     }
 
     /** Whether an index takes no more steps of its filling. No change record would correct a late one. */
-    boolean isFilled(Index index) {
-        return isEnabled && index.status() == Status.ACTIVE;
+    boolean isFilled(Table table, Index index) { return (isAlone || !table.locality().equals(Locality.NONE)) && index.status() == Status.ACTIVE;
     }
 
-    public boolean isEnabled() {
-        return isEnabled;
+    public boolean isAlone() {
+        return isAlone;
     }
 
     public TouchedEntries touched() {
@@ -48,17 +51,17 @@ public final class ImmediateEntries {
 
     /** Whether a step of the filling has to leave an entry out. Change records would correct it afterwards, but here there are none. */
     boolean isStale(Table table, Index index, byte[] key, byte[] entry) {
-        return isEnabled && touched.isStale(table, index, key, entry, writes::get);
+        return isAlone && touched.isStale(table, index, key, entry, writes::get);
     }
 
-    /** Returns false, and stages nothing, while change records of the partition wait, which an older release has left. */
+    /** Returns false, and stages nothing, while change records of the partition wait, or if the entries may lie elsewhere. */
     boolean tryStage(Table table, int partition, ChangeRecord change) {
         for (Index index : table.globalIndexes()) {
             if (index.status() == Status.CREATING) {
                 touched.note(index, change.before());
             }
         }
-        if (!isEnabled || changes.hasEarlier(partition)) {
+        if (!(isAlone || table.hasEntriesWithItemsIn(replicaSetId)) || changes.hasEarlier(partition)) {
             return false;
         }
         for (Index index : table.globalIndexes()) {
@@ -71,7 +74,7 @@ public final class ImmediateEntries {
     /** Counts attributes that an item has got and its entries have not, because the next write subtracts them with the rest of the item. */
     void countGrowth(Table table, Item item, long bytes) {
         for (Index index : table.globalIndexes()) {
-            byte[] key = isEnabled && index.definition().projection().kind() == IndexProjection.Kind.ALL
+            byte[] key = isAlone && index.definition().projection().kind() == IndexProjection.Kind.ALL
                     ? index.keyspace().keyOf(item)
                     : null;
             if (key != null) {
@@ -85,9 +88,7 @@ public final class ImmediateEntries {
         IndexEntry removed = difference.removed();
         IndexEntry put = difference.put();
         boolean puts = put != null && put.isAllowedIn(table, index);
-        if (before != null && (removed != null || puts) && isStored(table, index, before)) {
-            count(index, before, -1);
-        }
+        IndexEntry replaced = before != null && (removed != null || puts) ? stored(table, index, before) : null; if (replaced != null) { count(index, replaced, -1); }
         if (removed != null) {
             writes.batch().delete(removed.storageKey());
         }
@@ -97,10 +98,15 @@ public final class ImmediateEntries {
         }
     }
 
-    /** A filled index has every earlier change, so only an entry that it may have refused needs a lookup. */
-    private boolean isStored(Table table, Index index, IndexEntry entry) {
-        return (isFilled(index) && entry.hasUsualKey(table, index)) || writes.get(entry.storageKey()) != null;
-    }
+    /**
+ * Returns an entry as the sizes have counted it, or null if the index lacks it. A filled index has every earlier change, so most entries need no lookup.
+ * A cluster counts what is stored, which may lack the hidden keys of later indexes.
+ */
+private @Nullable IndexEntry stored(Table table, Index index, IndexEntry entry) {
+if (isFilled(table, index) && entry.hasUsualKey(table, index) && (isAlone || !HiddenKeys.areIn(entry.item()))) { return entry; }
+byte[] stored = writes.get(entry.storageKey());
+return stored == null ? null : isAlone ? entry : new IndexEntry(entry.storageKey(), ItemEncoding.decode(stored));
+}
 
     private void count(Index index, IndexEntry entry, long sign) {
         statistics.add(
