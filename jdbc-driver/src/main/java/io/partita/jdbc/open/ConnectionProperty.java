@@ -1,5 +1,6 @@
 package io.partita.jdbc.open;
 
+import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.cache.CacheOptions;
 import io.partita.jdbc.error.SqlErrors;
@@ -200,7 +201,8 @@ public enum ConnectionProperty {
             "",
             Allowed.ANY_TEXT,
             "The directory for the backups of a database in a directory; without it, its folder archive."),
-    THROTTLE(
+    STORAGE_CACHE_BYTES("storageCacheBytes", "0", 0, StoreLocation.Directory.MOST_CACHE_BYTES, "Bytes of memory in which a database in a directory caches its data; 0 takes the usual sizes."),
+THROTTLE(
             "throttle",
             "false",
             "false|true",
@@ -387,7 +389,7 @@ public enum ConnectionProperty {
 
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
-        return this == ARCHIVE
+        return this == ARCHIVE || this == STORAGE_CACHE_BYTES
                 || this == EXECUTION
                 || this == VIEWS_FILE
                 || this == WRITE_UNITS_PER_SECOND

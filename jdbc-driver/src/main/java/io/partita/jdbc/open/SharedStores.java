@@ -85,7 +85,7 @@ public final class SharedStores {
                 if (!Objects.equals(open.archive(), wanted.archive())) {
                     throw openOtherwise("The data directory " + wanted.path(), "archive");
                 } else if (open.throttles() != wanted.throttles()) {
-                    throw openOtherwise("The data directory " + wanted.path(), "throttle");
+                    throw openOtherwise("The data directory " + wanted.path(), "throttle"); } else if (open.cacheBytes() != wanted.cacheBytes()) { throw openOtherwise("The data directory " + wanted.path(), "storageCacheBytes");
                 }
             }
         }
@@ -129,7 +129,7 @@ public final class SharedStores {
                                     .normalize(),
                             directory.readOnly(),
                             directory.archive(),
-                            directory.throttles());
+                            directory.throttles(), directory.cacheBytes());
                 } catch (IOException unreadable) {
                     // Opening it says what is wrong.
                     return directory;
@@ -197,7 +197,7 @@ public final class SharedStores {
 
     private static StoreLocation location(StoreTarget target) {
         if (target instanceof Directory directory) {
-            return new StoreLocation.Directory(directory.path(), directory.archive(), directory.throttles());
+            return new StoreLocation.Directory(directory.path(), directory.archive(), directory.throttles(), directory.cacheBytes());
         }
         if (target instanceof Endpoint endpoint) {
             return endpoint.location();

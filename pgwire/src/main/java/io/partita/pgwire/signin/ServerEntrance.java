@@ -1,5 +1,7 @@
 package io.partita.pgwire.signin;
 
+import org.jspecify.annotations.Nullable;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.endpoint.Secret;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
@@ -78,7 +80,7 @@ public final class ServerEntrance implements Entrance {
     public SignedIn signIn(ClientSocket socket, Startup.Login login, WatchedSession session, Runnable authenticated)
             throws SQLException {
         String name = login.user();
-        SessionHost.KeyHolder holder = host.find(name, socket.peer());
+        SessionHost.KeyHolder holder = find(name, socket);
         Secret password = holder == null ? null : holder.password();
         boolean isProved = (holder != null && password == null) || scram.verify(socket, name, password);
         if (!isProved || holder == null || !holder.user().isValid()) {
@@ -122,4 +124,9 @@ public final class ServerEntrance implements Entrance {
         }
         return settings;
     }
+
+/** The SQLSTATE makes a client with several hosts try the next one. */
+private SessionHost.@Nullable KeyHolder find(String name, ClientSocket socket) throws SQLException {
+try { return host.find(name, socket.peer()); } catch (StoreException outOfDate) { throw new SQLException(outOfDate.getMessage(), "57P03", outOfDate); }
+}
 }

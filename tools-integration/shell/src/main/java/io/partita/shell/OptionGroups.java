@@ -19,7 +19,7 @@ final class OptionGroups implements IHelpSectionRenderer {
 
     private static final List<Group> SERVING = List.of(
             new Group("Cache:", List.of("--upstream", "--size", "--item-ttl", "--query-ttl", "--max-rate")),
-            new Group("Storage:", List.of("--data", "--memory")),
+            new Group("Storage:", List.of("--data", "--memory", "--storage-cache")),
             new Group("Node:", List.of("--node-id", "--zone", "--cluster", "--roles", "--config")),
             new Group("Node addresses:", List.of("--listen", "--advertise", "--join")),
             CLUSTER_CERTIFICATES,
@@ -42,7 +42,7 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--pg-property",
                             "--pg-allow-loosening",
                             "--pg-read-units-per-hour")),
-            new Group("Authentication:", List.of("--no-auth", "--credentials", "--key-file", "--allow-origin")),
+            new Group("Authentication:", List.of("--no-auth", "--credentials", "--key-file", "--credentials-lease", "--allow-origin")),
             new Group(
                     "Partitions and replicas:",
                     List.of(

@@ -1,5 +1,6 @@
 package io.partita.engine.consensus;
 
+import java.util.stream.Stream;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.UnloggedStore;
@@ -68,6 +69,18 @@ final class WatchedStore implements UnloggedStore {
     }
 
     @Override
+public Entries cachedRange(byte[] from, byte[] to) { return new WatchedEntries(watched(() -> store.cachedRange(from, to))); }
+
+@Override
+public void raiseFormat(Format format) { store.raiseFormat(format); }
+
+@Override
+public void keepReserve() { store.keepReserve(); }
+
+@Override
+public boolean isFull() { return store.isFull(); }
+
+@Override
     public State freeze() {
         return new WatchedState(watched(store::freeze));
     }
@@ -97,6 +110,15 @@ final class WatchedStore implements UnloggedStore {
         }
 
         @Override
+public Entries cachedRange(byte[] from, byte[] to) { return new WatchedEntries(watched(() -> state.cachedRange(from, to))); }
+
+@Override
+public Entries lazyRange(byte[] from, byte[] to, boolean descending) { return new WatchedEntries(watched(() -> state.lazyRange(from, to, descending))); }
+
+@Override
+public Entries[] lazyRanges(byte[][] from, byte[][] to, boolean descending) { return Stream.of(watched(() -> state.lazyRanges(from, to, descending))).map(WatchedEntries::new).toArray(Entries[]::new); }
+
+@Override
         public void close() {
             state.close();
         }

@@ -19,6 +19,8 @@ enum Focus {
     STREAMS,
     /** Tables with point-in-time recovery, which are restored while their partitions split and move. */
     BACKUPS,
-    /** A node that can be spared, and an operator who removes it. */
+    /** SQL tables that leave their replica set and gather again, beside transactions, index reads and locks. */
+COLOCATION,
+/** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

@@ -1,5 +1,6 @@
 package io.partita.faults.world;
 
+import io.partita.faults.defect.EarlyEntries;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.faults.defect.BlindAlter;
@@ -54,7 +55,8 @@ final class PlantedDefectsTest {
                 planted(new DroppedAtSplit(), 158, Focus.PARTITIONS, WRONG_INDEX),
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
-                planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
+                planted(new EarlyEntries(), 1, Focus.COLOCATION, WRONG_INDEX),
+planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
                 planted(new BlindRecovery(), 651, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyClosing(), 124, Focus.TIMES, NOT_SERIALIZABLE),
                 planted(new TimelessMove(), 456, Focus.TIMES, "commit time goes back"),

@@ -34,6 +34,7 @@ final class Site {
     private @Nullable NodeProcess node;
     private @Nullable ItemStore store;
     private boolean removed;
+private double processorLoad;
 
     Site(int number, WorldCluster cluster, SimulatedSets sets) {
         this.number = number;
@@ -92,7 +93,7 @@ final class Site {
                 new NodeClock(() -> date.plusNanos(scheduler.nanoTime()), scheduler::nanoTime),
                 new VirtualThreads(scheduler, activities),
                 storage,
-                new Randomness(scheduler.random(), scheduler.random()::nextInt));
+                new Randomness(scheduler.random(), scheduler.random()::nextInt), () -> processorLoad);
     }
 
     private void refused(StoreException why) {
@@ -144,7 +145,10 @@ final class Site {
         }
     }
 
-    /** Sets the date forward or back. */
+    /** What the node measures of its processors from now on. */
+void beBusy(double share) { processorLoad = share; }
+
+/** Sets the date forward or back. */
     void jump(Duration time) {
         scheduler.note("jump of a clock", time.toString());
         date = date.plus(time);

@@ -1,5 +1,7 @@
 package io.partita.faults.world;
 
+import io.partita.engine.api.table.TableDefinition;
+import java.util.function.IntConsumer;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -76,7 +78,7 @@ public final class World {
         return live(seed, defect, focus, false);
     }
 
-    private static Summary live(long seed, Defect defect, Focus focus, boolean isOrdered) {
+    static Summary live(long seed, Defect defect, Focus focus, boolean isOrdered) {
         List<World> worlds = new ArrayList<>();
         try {
             Trace trace = Scheduler.run(seed, scheduler -> {
@@ -104,12 +106,8 @@ public final class World {
     }
 
     private void live() {
-        untilDone(store -> {
-            var unused = store.createTable(isOrdered ? Schema.ordered() : Schema.definition());
-        });
-        if (focus == Focus.LOCKS) {
-            untilDone(store -> store.createTable(LockingClient.TABLE));
-        }
+        boolean hasLocks = focus == Focus.LOCKS || focus == Focus.COLOCATION;
+create(isOrdered ? Schema.ordered() : Schema.definition()); if (hasLocks) { create(LockingClient.TABLE); }
         StreamClient reader = focus == Focus.STREAMS ? beginStream() : null;
         BackupClient backups = focus == Focus.BACKUPS ? new BackupClient(cluster) : null;
         if (backups != null) {
@@ -117,8 +115,7 @@ public final class World {
         }
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
-        use(backups);
-        if (focus == Focus.LOCKS) {
+        if (focus == Focus.COLOCATION) { faults.leaveRests(LockRequest.GRACE.multipliedBy(2)); useBesideMoves(); } else { use(backups); } if (focus == Focus.LOCKS) {
             // A new leader grants no lock in its grace period, so some leaders have to last longer.
             faults.leaveRests(LockRequest.GRACE.multipliedBy(2));
             useLocks();
@@ -141,7 +138,7 @@ public final class World {
                     "The table",
                     SchemaClient.columns(store.describeTable(Schema.TABLE)),
                     schemaHistory.acknowledged()));
-        } else if (focus == Focus.LOCKS) {
+        } else if (hasLocks) {
             untilDone(store -> lockHistory.check(LockingClient.last(store)));
         }
         if (reader != null) {
@@ -155,7 +152,25 @@ public final class World {
         agreement.checkReplicas();
     }
 
-    private StreamClient beginStream() {
+    private void create(TableDefinition table) { untilDone(store -> store.createTable(focus == Focus.COLOCATION ? TableMover.ofSql(table) : table)); }
+
+/** Clients work for as long as the tables are on their way. */
+private void useBesideMoves() {
+Group group = new Group("clients");
+CompletableFuture<Boolean> moved = start(group, "mover", () -> new TableMover(cluster, Schema.TABLE).use(2));
+scheduler.start(group, "mover of the locked rows", () -> new TableMover(cluster, LockingClient.TABLE.name()).use(2));
+List<CompletableFuture<Boolean>> done = new ArrayList<>(List.of(moved, start(group, "locks", this::useLocks)));
+for (int i = 0; i < 2; i++) {
+for (IntConsumer client : List.<IntConsumer>of(new RandomClient(cluster, histories, PARTITION_KEYS)::use, new TransactionClient(cluster, listHistory, commitTimes)::use)) {
+done.add(start(group, "client " + done.size(), () -> { for (int bursts = 0; bursts < ATTEMPTS && !moved.isDone(); bursts++) { client.accept(3); scheduler.pause(scheduler.about(PAUSE.multipliedBy(3))); } }));
+}
+}
+scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(random.nextInt(4)));
+scheduler.start(group, "map maker", () -> new MapMaker(cluster, Schema.TABLE).use(random.nextInt(8)));
+awaitClients(group, done);
+}
+
+private StreamClient beginStream() {
         untilDone(StreamClient::switchOn);
         StreamClient reader = new StreamClient(cluster, defect);
         scheduler.start(reader.activities(), "stream reader", reader::follow);

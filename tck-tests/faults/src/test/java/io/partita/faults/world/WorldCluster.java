@@ -63,7 +63,10 @@ final class WorldCluster {
         }
     }
 
-    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) {
+    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) { this(scheduler, defect, size, size, options); }
+
+/** @param started how many of the sites start by themselves */
+WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOptions options) {
         Random random = scheduler.random();
         this.network = new Network(scheduler, size);
         this.sets = new SimulatedSets(network, defect);
@@ -74,7 +77,7 @@ final class WorldCluster {
             Site site = new Site(number, this, sets);
             sites.add(site);
             boolean joinsLater = number >= FEWEST_SITES && hasFewPartitions() && random.nextInt(3) == 0;
-            scheduler.after(Duration.ofMillis(joinsLater ? random.nextInt(8_000) : 0), "first start", site::start);
+            if (number < started) { scheduler.after(Duration.ofMillis(joinsLater ? random.nextInt(8_000) : 0), "first start", site::start); }
         }
     }
 
@@ -82,7 +85,7 @@ final class WorldCluster {
         return switch (focus) {
             case NONE, SCHEMAS, LOCKS, BACKUPS -> random.nextInt(3);
             case REMOVAL -> 1;
-            case TRANSACTIONS, PARTITIONS, TIMES, STREAMS -> 0;
+            case TRANSACTIONS, PARTITIONS, TIMES, STREAMS, COLOCATION -> 0;
         };
     }
 

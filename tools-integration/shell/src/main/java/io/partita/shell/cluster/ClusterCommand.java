@@ -1,5 +1,7 @@
 package io.partita.shell.cluster;
 
+import io.partita.shell.users.CredentialsOptions;
+import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.operations.ClusterConsole;
@@ -49,9 +51,9 @@ public final class ClusterCommand extends CommandGroup {
 
     private int with(ClusterContactOptions contact, ConsoleOperation operation) {
         PrintWriter errors = specification().commandLine().getErr();
-        try (ClusterConsole console = contact.connect()) {
+        try (ClusterConsole console = contact.contact().connect()) {
             return operation.run(console);
-        } catch (StoreException | IOException failure) {
+        } catch (StoreException | IdentityException | IOException failure) {
             errors.println(ControlCharacters.escapedLines("partita: " + failure.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -179,7 +181,16 @@ public final class ClusterCommand extends CommandGroup {
         });
     }
 
-    private void say(String line) {
+    @Command(name = "keep-users", mixinStandardHelpOptions = true, description = {"Lets the cluster keep the users and policies of a directory, in place of the files of its nodes.", "From then on, partita user and partita policy change them for all nodes."})
+int keepUsers(@Mixin CredentialsOptions credentials, @Mixin ClusterContactOptions contact) {
+return with(contact, console -> {
+say(credentials.in(console).takeOver(contact.contact()) ? "The cluster keeps these users and policies now. Change them from any node."
+: "The cluster keeps its users and policies already. Commands on this directory change those from now on.");
+return ExitCode.OK;
+});
+}
+
+private void say(String line) {
         PrintWriter output = specification().commandLine().getOut();
         output.println(line);
         output.flush();

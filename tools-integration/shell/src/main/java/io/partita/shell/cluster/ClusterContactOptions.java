@@ -1,5 +1,6 @@
 package io.partita.shell.cluster;
 
+import io.partita.shell.options.ClusterContact;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.operations.ClusterConsole;
 import io.partita.engine.messaging.MessagingOptions;
@@ -24,11 +25,6 @@ import picocli.CommandLine.Spec;
 
 /** Which cluster a command is about, and how it is reached. */
 final class ClusterContactOptions {
-    private static final int PASSWORD_BYTES = 24;
-
-    /** What goes wrong with a connection is said by the command, once. Kept here, because loggers are not kept by anybody else. */
-    private static final Logger CONNECTIONS = Logger.getLogger(MessagingOptions.class.getPackageName());
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec specification;
 
@@ -54,32 +50,13 @@ final class ClusterContactOptions {
     @Mixin
     private ClusterCertificateOptions certificates = new ClusterCertificateOptions();
 
-    /** @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
-    ClusterConsole connect() throws IOException {
+    ClusterContact contact() {
         if (certificates.areIncomplete()) {
             throw new ParameterException(
                     specification.commandLine(),
                     "give all three of --cluster-certificate, --cluster-key and --cluster-authority, or none");
         }
-        CONNECTIONS.setLevel(Level.OFF);
-        MessagingOptions options = MessagingOptions.of(cluster);
-        ClusterCertificates given = certificates.certificates();
-        return ClusterConsole.of(contacts, given == null ? options : options.withTls(load(given)), System::nanoTime);
+        return new ClusterContact(contacts, cluster, certificates.certificates());
     }
 
-    /** The key lies in a file of this user for a moment. */
-    private static MutualTls load(ClusterCertificates certificates) throws IOException {
-        byte[] random = new byte[PASSWORD_BYTES];
-        new SecureRandom().nextBytes(random);
-        String password = HexFormat.of().formatHex(random);
-        Path directory = Files.createTempDirectory("partita");
-        Path file = directory.resolve("transport.p12");
-        try {
-            certificates.writeKeyStore(file, password, Instant.now());
-            return MutualTls.load(file, password);
-        } finally {
-            Files.deleteIfExists(file);
-            Files.delete(directory);
-        }
-    }
 }

@@ -1,5 +1,9 @@
 package io.partita.shell.server;
 
+import io.partita.engine.server.identity.CredentialsFile;
+import io.partita.shell.options.ClusterContact;
+import java.util.stream.Stream;
+import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.metrics.NodeMetrics;
@@ -226,7 +230,11 @@ public final class NodeCommand extends EngineCommand {
                     + " larger value makes leases shorter. Default: ${DEFAULT-VALUE}")
     private int clockDrift;
 
-    private volatile @Nullable NodeProcess process;
+    @Option(names = "--credentials-lease", paramLabel = "DURATION", converter = DurationConverter.class, defaultValue = "PT1M", description = "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata set. Default: ${DEFAULT-VALUE}")
+private Duration credentialsLease = Duration.ZERO;
+
+private volatile @Nullable NodeUsers nodeUsers;
+private volatile @Nullable NodeProcess process;
 
     @Mixin
     private ClusterCertificateOptions certificates = new ClusterCertificateOptions();
@@ -258,7 +266,7 @@ public final class NodeCommand extends EngineCommand {
             throw wrongUsage("--split-size must be at least 1MB");
         } else if (splitLoad < 0) {
             throw wrongUsage("--split-load must be a number of write units, or 0 for never");
-        } else if (moveRate < 1) {
+        } else if (credentialsLease.toSeconds() < 5 || credentialsLease.compareTo(Duration.ofDays(1)) > 0) { throw wrongUsage("--credentials-lease must be from PT5S to PT24H"); } else if (moveRate < 1) {
             throw wrongUsage("--move-rate must be at least 1 MB a second");
         } else if (scrubEvery.compareTo(LEAST_SCRUB) < 0) {
             throw wrongUsage("--scrub-every must be at least PT1M");
@@ -303,7 +311,7 @@ public final class NodeCommand extends EngineCommand {
                 .withConsensus(ConsensusOptions.DEFAULT.withLeaseReads(leases))
                 .withNetwork(network)
                 .withPart(new Part(roles, replaceAfter, splits(), scrubEvery, clients()))
-                .withPartitionsPerTable(partitions)
+                .withPartitionsPerTable(partitions).withCaches(cacheBytes())
                 .withArchive(archive)
                 .withCapacity(capacity);
         NodeProcess started = NodeProcess.start(identity(), data, join, options);
@@ -348,8 +356,17 @@ public final class NodeCommand extends EngineCommand {
     @Nullable
     String obstacle() {
         NodeProcess started = process;
-        return started == null ? "the node is starting" : started.obstacle();
-    }
+        String obstacle = started == null ? "the node is starting" : started.obstacle(); return obstacle == null ? doubtOfUsers() : obstacle; }
+
+@Override
+Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) {
+List<HostAndPort> nodes = Stream.concat(Stream.of(identity().address()), join.stream()).distinct().toList();
+nodeUsers = new NodeUsers(Objects.requireNonNull(process), folder, identities, new ClusterContact(nodes, cluster, certificates.certificates()), credentialsLease);
+return nodeUsers;
+}
+
+@Override
+@Nullable String doubtOfUsers() { return nodeUsers == null ? null : nodeUsers.doubt(); }
 
     @Override
     Path data() {

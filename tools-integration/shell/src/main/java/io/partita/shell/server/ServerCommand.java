@@ -53,7 +53,7 @@ public final class ServerCommand extends EngineCommand {
         BackedUpStore store = EmbeddedItemStoreProvider.open(
                 place.memory || place.data == null
                         ? new StoreLocation.Memory()
-                        : new StoreLocation.Directory(place.data),
+                        : new StoreLocation.Directory(place.data, null, false, cacheBytes()),
                 EmbeddedOptions.DEFAULT.withArchive(archive).withCapacity(capacity));
         isFull = store.engine().host()::isFull;
         return store;

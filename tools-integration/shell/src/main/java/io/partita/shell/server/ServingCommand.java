@@ -1,5 +1,6 @@
 package io.partita.shell.server;
 
+import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
@@ -345,21 +346,27 @@ abstract class ServingCommand implements Callable<Integer> {
         };
     }
 
-    private Authentication signed(FirstUser firstUser) throws IOException {
-        LiveIdentities identities = firstUser.open(users.file(data()), new PolicyScope(region, account));
+    /** What keeps the users current if it runs every second. */
+Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) { return new CredentialsRefresh(identities); }
+
+/** Why the users may be out of date, or null. */
+@Nullable String doubtOfUsers() { return null; }
+
+private Authentication signed(FirstUser firstUser) throws IOException {
+        CredentialsFile folder = users.file(data()); LiveIdentities identities = firstUser.open(folder, new PolicyScope(region, account));
         ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "partita-users");
             thread.setDaemon(true);
             return thread;
         });
         opened.push(looking::shutdownNow);
-        CredentialsRefresh refresh = new CredentialsRefresh(identities);
+        Runnable refresh = refreshOf(folder, identities);
         BackgroundLoop.Round round = () -> {
             refresh.run();
             return LOOK_AT_USERS;
         };
         new BackgroundLoop(looking, round, failure -> LOOK_AT_USERS).wakeAfter(LOOK_AT_USERS);
-        return new SignedAuthentication(identities, InstantSource.system(), region);
+        return new SignedAuthentication(identities, InstantSource.system(), region, this::doubtOfUsers);
     }
 
     private void greet(PrintWriter output, InetSocketAddress address, FirstUser firstUser, @Nullable String edition) {

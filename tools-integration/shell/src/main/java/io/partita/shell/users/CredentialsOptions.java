@@ -1,5 +1,7 @@
 package io.partita.shell.users;
 
+import io.partita.engine.cluster.operations.ClusterConsole;
+import io.partita.shell.options.ClusterContact;
 import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.server.identity.Identities;
 import io.partita.jdbc.error.Printable;
@@ -48,20 +50,31 @@ public final class CredentialsOptions {
         return CredentialsFile.in(folder(), key.source(), new SecureRandom());
     }
 
-    /** Changes the credentials, and reports it if that creates them. */
+    public ClusterUsers in(ClusterConsole console) { return new ClusterUsers(file(), console, this::report); }
+
+private void report(String text) {
+PrintWriter errors = command.commandLine().getErr();
+errors.println(Printable.line(text));
+errors.flush();
+}
+
+Identities read() throws IOException {
+if (!Files.exists(file().cluster())) { return file().read(); }
+try (ClusterConsole console = ClusterContact.read(file().cluster()).connect()) { return in(console).read(); }
+}
+
+/** Changes the credentials, and reports it if that creates them. */
     Identities change(UnaryOperator<Identities> change) throws IOException {
         CredentialsFile file = file();
-        if (file.exists()) {
+        if (Files.exists(file.cluster())) { try (ClusterConsole console = ClusterContact.read(file.cluster()).connect()) { return in(console).change(change); } } else if (file.exists()) {
             return file.change(change);
         }
         Path named =
                 (place.data == null ? folder() : place.data).toAbsolutePath().normalize();
         String where = Files.exists(named) ? "" : "the new directory ";
         Identities changed = file.change(change);
-        PrintWriter errors = command.commandLine().getErr();
-        errors.println(Printable.line("partita: created credentials in " + where + named
-                + "; a server that uses them will not create the user admin"));
-        errors.flush();
+        report("partita: created credentials in " + where + named
+                + "; a server that uses them will not create the user admin");
         return changed;
     }
 

@@ -54,7 +54,7 @@ final class KeyCommand extends CommandGroup {
         return CommandAction.of(specification(), () -> {
             List<Map<String, Object>> documents = new ArrayList<>();
             List<String> lines = new ArrayList<>();
-            for (KeyRecord key : credentials.file().read().user(name).keys()) {
+            for (KeyRecord key : credentials.read().user(name).keys()) {
                 documents.add(document(key));
                 Session session = key.session();
                 lines.add(key.id() + (key.isActive() ? " active" : " inactive") + ", created " + key.created()

@@ -110,7 +110,7 @@ public final class PolicyCommand extends CommandGroup {
     @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the policies and their users.")
     int list(@Mixin CredentialsOptions credentials, @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
-            Identities identities = credentials.file().read();
+            Identities identities = credentials.read();
             List<Map<String, Object>> documents = new ArrayList<>();
             List<String> lines = new ArrayList<>();
             List<String> names = new ArrayList<>(BuiltInPolicies.byName().keySet());
@@ -137,7 +137,7 @@ public final class PolicyCommand extends CommandGroup {
             @Mixin OutputOptions output) {
         return CommandAction.of(specification(), () -> {
             Policy builtIn = BuiltInPolicies.byName().get(name);
-            Policy policy = builtIn == null ? credentials.file().read().policy(name) : builtIn;
+            Policy policy = builtIn == null ? credentials.read().policy(name) : builtIn;
             output.print(
                     Map.of("policy", name, "document", policy.text()),
                     List.of(policy.text().strip()));

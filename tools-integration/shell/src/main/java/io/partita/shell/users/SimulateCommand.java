@@ -98,7 +98,7 @@ final class SimulateCommand implements Callable<Integer> {
     public Integer call() {
         checkNames();
         return CommandAction.of(specification, () -> {
-            Identities identities = credentials.file().read();
+            Identities identities = credentials.read();
             PolicyScope place = scope.orElse(credentials.file().scope());
             String resource = new Resources(place.region(), place.account()).of(table, index);
             Collection<User> users =

@@ -91,7 +91,7 @@ public final class UserCommand extends CommandGroup {
         return CommandAction.of(specification(), () -> {
             List<Map<String, Object>> documents = new ArrayList<>();
             List<String> lines = new ArrayList<>();
-            for (User user : credentials.file().read().users().values()) {
+            for (User user : credentials.read().users().values()) {
                 Map<String, Object> document = new LinkedHashMap<>();
                 document.put("user", user.name());
                 document.put("created", user.created());

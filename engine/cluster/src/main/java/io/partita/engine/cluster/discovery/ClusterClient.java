@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
@@ -107,6 +108,9 @@ public final class ClusterClient {
     }
 
     public Pending<NodeUsage> usage(HostAndPort to) { return ask(to, new ClusterRequest.OfUsage()).map(NodeUsage::decode); }
+
+/** Asks what {@link ClusterRequest.OfCredentials} says. */
+public Pending<byte[]> credentials(HostAndPort to, SealedCredentials proposed) { return ask(to, new ClusterRequest.OfCredentials(proposed)); }
 
 /** The id of this process's node. */
     public String node() {

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.MeasureRows;
@@ -56,4 +57,7 @@ sealed interface ClusterRequest {
 
 /** Asks how busy a node is. It needs feature level 6. */
 record OfUsage() implements ClusterRequest {}
+
+/** Asks a node to prove that it has the key of some credentials. With none, it is to put those of the cluster in force. It needs feature level 6. */
+record OfCredentials(SealedCredentials proposed) implements ClusterRequest {}
 }

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
@@ -31,6 +32,7 @@ import java.util.List;
  * announce  version of the catalog
  * sessions  length and bytes of the request
  * usage     nothing
+ * users     version and text of the credentials
  * </pre>
  */
 final class ClusterRequestEncoding {
@@ -46,6 +48,7 @@ final class ClusterRequestEncoding {
     private static final int ANNOUNCEMENT = FIRST_KIND + 7;
     private static final int OF_SESSIONS = FIRST_KIND + 8;
 private static final int OF_USAGE = FIRST_KIND + 9;
+private static final int OF_CREDENTIALS = FIRST_KIND + 10;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -82,7 +85,7 @@ private static final int OF_USAGE = FIRST_KIND + 9;
             writer.writeByte(APPLIED);
             writer.writeVariable(applied.replicaSetId());
         } else if (request instanceof Replicas) {
-            writer.writeByte(REPLICAS); } else if (request instanceof ClusterRequest.OfUsage) { writer.writeByte(OF_USAGE);
+            writer.writeByte(REPLICAS); } else if (request instanceof ClusterRequest.OfUsage) { writer.writeByte(OF_USAGE); } else if (request instanceof ClusterRequest.OfCredentials credentials) { writer.writeByte(OF_CREDENTIALS); writer.writeVariable(credentials.proposed().version()); writer.writeString(credentials.proposed().text());
         } else if (request instanceof Measurement measurement) {
             writer.writeByte(MEASUREMENT);
             writer.writeVariable(measurement.replicaSetId());
@@ -129,7 +132,8 @@ private static final int OF_USAGE = FIRST_KIND + 9;
             }
             case CHANGE_MEMBERS -> new ChangeMembers(reader.readVariableInt(), members(reader));
             case APPLIED -> new Applied(reader.readVariableInt());
-            case OF_USAGE -> new ClusterRequest.OfUsage();
+            case OF_CREDENTIALS -> new ClusterRequest.OfCredentials(new SealedCredentials(reader.readVariableLong(), reader.readString()));
+case OF_USAGE -> new ClusterRequest.OfUsage();
 case REPLICAS -> new Replicas();
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
             case SUPPORTED_LEVEL -> new SupportedLevel();

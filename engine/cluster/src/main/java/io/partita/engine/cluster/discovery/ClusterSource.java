@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.discovery;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
@@ -59,4 +60,7 @@ public interface ClusterSource {
     ActivityReport activity(ActivityRequest request);
 
 NodeUsage usage();
+
+/** Does what {@link ClusterRequest.OfCredentials} asks. */
+void credentials(SealedCredentials proposed);
 }

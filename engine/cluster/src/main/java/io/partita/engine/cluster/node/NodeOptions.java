@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import java.nio.file.Path;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.move.MoveRate;
@@ -118,13 +119,8 @@ public record NodeOptions(
                 CapacityOptions.OFF);
     }
 
-    /** What one replica may take. */
-    StoreBudget budgetOfReplica() {
-        return new StoreBudget(
-                budget.blockCacheBytes() / USUAL_REPLICAS,
-                Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS),
-                budget.rowCacheBytes() / USUAL_REPLICAS,
-                budget.rangeCacheBytes() / USUAL_REPLICAS);
+    /** The replicas in a directory share all caches, and each has its own write buffers. */
+StoreBudget budgetOfReplica(Path directory) { return new StoreBudget(budget.blockCacheBytes(), Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS), budget.rowCacheBytes(), budget.rangeCacheBytes(), directory);
     }
 
     public MessagingOptions messaging() {
@@ -162,7 +158,10 @@ public record NodeOptions(
         return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part, archive, capacity);
     }
 
-    public NodeOptions withPart(Part newPart) {
+    /** @param bytes of all caches together; 0 leaves them as they are */
+public NodeOptions withCaches(long bytes) { return withBudget(budget.withCaches(bytes)); }
+
+public NodeOptions withPart(Part newPart) {
         return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart, archive, capacity);
     }
 

@@ -101,6 +101,7 @@ public final class NodeProcess implements AutoCloseable {
     private final Supplier<List<HostAndPort>> others;
     private final ClusterView view;
 private final UsageWatch usage;
+private final CredentialsFeed credentials;
     private final CatalogChanges changes;
     private final BackedUpStore store;
     private final CapacityService capacity;
@@ -133,7 +134,7 @@ private final UsageWatch usage;
         this.others = others(); this.usage = new UsageWatch(environment.processorLoad(), client);
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
-        this.changes = new AdoptedChanges(
+        this.credentials = new CredentialsFeed(view); this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(view);
         TableControl tables = new TableControl(published, changes, sets, clock, options.partitionsPerTable());
@@ -284,8 +285,10 @@ private final UsageWatch usage;
                 .toList();
     }
 
-    private void listen(NodeSurvey survey) {
-        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage);
+    public CredentialsFeed credentials() { return credentials; }
+
+private void listen(NodeSurvey survey) {
+        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage, credentials);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));

@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.node;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
@@ -26,6 +27,7 @@ final class NodeSource implements ClusterSource {
     private final CapacityService capacity;
     private final ActivitySource sessions;
 private final UsageWatch usage;
+private final CredentialsFeed credentials;
     private volatile boolean stopping;
 
     NodeSource(
@@ -34,7 +36,7 @@ private final UsageWatch usage;
             HeartbeatWatch watch,
             DamagedReplicas damagedReplicas,
             CapacityService capacity,
-            ActivitySource sessions, UsageWatch usage) { this.usage = usage;
+            ActivitySource sessions, UsageWatch usage, CredentialsFeed credentials) { this.credentials = credentials; this.usage = usage;
         this.sessions = sessions;
         this.capacity = capacity;
         this.view = view;
@@ -105,6 +107,9 @@ private final UsageWatch usage;
 
     @Override
 public NodeUsage usage() { return usage.own(); }
+
+@Override
+public void credentials(SealedCredentials proposed) { credentials.answer(proposed); }
 
 private HostedReplica group(int replicaSetId) {
         HostedReplica group = hosted.group(replicaSetId);

@@ -1,5 +1,8 @@
 package io.partita.engine.cluster.operations;
 
+import java.util.Collection;
+import io.partita.engine.partitions.metadata.SealedCredentials;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -197,7 +200,34 @@ public final class ClusterConsole implements AutoCloseable {
         }
     }
 
-    private static ClusterNode node(ClusterState state, String id) {
+    /**
+ * Replaces the credentials of the version before.
+ *
+ * @throws StoreException RESOURCE_IN_USE if another change came first
+ */
+public void store(SealedCredentials credentials) { change(new MetadataCommand.StoreCredentials(credentials)); }
+
+/** Asks all nodes what {@link ClusterClient#credentials} does, and returns the refusals by node. A node gets some time for an election. */
+public Map<String, StoreException> present(SealedCredentials proposed) {
+if (known.state().featureLevel() < FeatureLevel.RUNS) { throw StoreException.validation("A cluster keeps credentials only when all its nodes run release 0.6.0 or later; upgrade them first"); }
+long begun = nanoTime.getAsLong();
+Map<String, StoreException> refusals = present(proposed, known.state().nodes());
+while (!refusals.isEmpty() && nanoTime.getAsLong() - begun < ELECTION.toNanos()) {
+Waiting.THREAD.pause(PAUSE);
+refusals = present(proposed, refusals.keySet().stream().map(known.state()::node).toList());
+}
+return refusals;
+}
+
+private Map<String, StoreException> present(SealedCredentials proposed, Collection<ClusterNode> nodes) {
+Map<String, Pending<byte[]>> answers = new LinkedHashMap<>();
+nodes.stream().filter(node -> node.state() != ClusterNode.State.LEFT).forEach(node -> answers.put(node.id(), client.credentials(address(node), proposed)));
+Map<String, StoreException> refusals = new LinkedHashMap<>();
+answers.forEach((node, answer) -> { try { answer.get(); } catch (StoreException refusal) { refusals.put(node, refusal); } });
+return refusals;
+}
+
+private static ClusterNode node(ClusterState state, String id) {
         ClusterNode node = state.node(id);
         if (node == null) {
             throw new StoreException(

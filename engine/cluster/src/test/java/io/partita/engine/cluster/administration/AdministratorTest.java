@@ -1,5 +1,6 @@
 package io.partita.engine.cluster.administration;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
@@ -95,8 +96,7 @@ final class AdministratorTest {
                     groups.put(replicaSetId, nodes);
                 },
                 watch,
-                SplitPolicy.DEFAULT,
-                failures::add);
+                SplitPolicy.DEFAULT, new Saturation(set -> null, node -> Optional.empty(), () -> now), failures::add);
     }
 
     /** As nodes would that see that they are members. */

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.command;
 
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration;
@@ -90,4 +91,7 @@ public sealed interface MetadataCommand extends Command {
 
     /** Changes the homes of tokens. Nothing happens unless they are the next step after the current ones. */
     record ChangeTokenHomes(TokenHomes homes) implements MetadataCommand {}
+
+/** Replaces the version of the credentials before this one. It needs feature level 6. */
+record StoreCredentials(SealedCredentials credentials) implements MetadataCommand {}
 }

@@ -19,7 +19,7 @@ public final class ClusterState {
 
     /** Of a store that is not (yet) of a cluster. */
     public static final ClusterState EMPTY = new ClusterState(
-            new Header(null, 0, 0, 1, FeatureLevel.INITIAL, TokenHomes.INITIAL),
+            new Header(null, 0, 0, 1, FeatureLevel.INITIAL, TokenHomes.INITIAL, SealedCredentials.NONE),
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>());
@@ -54,9 +54,9 @@ public final class ClusterState {
             int nextReplicaSetId,
             long nextTask,
             int featureLevel,
-            TokenHomes tokenHomes) {
+            TokenHomes tokenHomes, SealedCredentials credentials) {
         Header next() {
-            return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel, tokenHomes);
+            return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel, tokenHomes, credentials);
         }
     }
 
@@ -163,7 +163,7 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         next.featureLevel(),
-                        next.tokenHomes()),
+                        next.tokenHomes(), next.credentials()),
                 nodes,
                 sets,
                 tasks);
@@ -178,7 +178,7 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         level,
-                        next.tokenHomes()),
+                        next.tokenHomes(), next.credentials()),
                 nodes,
                 sets,
                 tasks);
@@ -197,13 +197,20 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         next.featureLevel(),
-                        homes),
+                        homes, next.credentials()),
                 nodes,
                 sets,
                 tasks);
     }
 
-    /** Whether a replica set has ended. */
+    public SealedCredentials credentials() { return header.credentials(); }
+
+public ClusterState withCredentials(SealedCredentials credentials) {
+Header next = header.next();
+return new ClusterState(new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), next.featureLevel(), next.tokenHomes(), credentials), nodes, sets, tasks);
+}
+
+/** Whether a replica set has ended. */
     public boolean isRetired(int id) {
         ReplicaSetMembers set = sets.get(id);
         return set != null && set.state() == ReplicaSetMembers.State.RETIRED;
@@ -230,7 +237,7 @@ public final class ClusterState {
                         nextReplicaSetId,
                         next.nextTask(),
                         next.featureLevel(),
-                        next.tokenHomes()),
+                        next.tokenHomes(), next.credentials()),
                 nodes,
                 all,
                 tasks);
@@ -249,7 +256,7 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         nextTask,
                         next.featureLevel(),
-                        next.tokenHomes()),
+                        next.tokenHomes(), next.credentials()),
                 nodes,
                 sets,
                 all);

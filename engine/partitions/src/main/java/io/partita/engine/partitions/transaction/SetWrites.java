@@ -38,12 +38,12 @@ record SetWrites(List<Integer> positions, List<ItemCommand> writes) {
     }
 
     /** Cuts them into pieces that each fit an entry of a log. */
-    List<SetWrites> pieces() {
+    List<SetWrites> pieces(int mostItems) {
         List<SetWrites> pieces = new ArrayList<>();
         int begin = 0;
         long bytes = 0;
         for (int end = 1; end <= writes.size(); end++) {
-            boolean isLast = end == writes.size() || end - begin == Participants.PIECE_ITEMS;
+            boolean isLast = end == writes.size() || end - begin == mostItems;
             // Measuring a write means encoding it, which the last one of a piece does not need.
             bytes += isLast ? 0 : ItemCommandEncoding.write(writes.get(end - 1)).length();
             if (isLast || bytes >= Participants.PIECE_BYTES) {

@@ -24,7 +24,7 @@ class LockRouterTest {
     private long now;
     private final Map<Integer, LockQueues> homes = new HashMap<>();
     private final LockRouter router = new LockRouter(
-            new TokenHomes(1, List.of(1, 2, 3), List.of()),
+            new LockHomes(new TokenHomes(1, List.of(1, 2, 3), List.of()), null),
             (home, request) -> LockAnswer.decode(homes.computeIfAbsent(home, first -> new LockQueues(() -> now))
                     .answer(LockRequest.decode(request.encode()))
                     .encode()));

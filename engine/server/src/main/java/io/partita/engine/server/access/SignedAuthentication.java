@@ -1,5 +1,8 @@
 package io.partita.engine.server.access;
 
+import java.util.function.Supplier;
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.http.HttpCall;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class SignedAuthentication implements Authentication {
     private final LiveIdentities identities;
     private final InstantSource clock;
+private final Supplier<@Nullable String> doubt;
     private final SignatureVerifier verifier;
 
     /** The driver signs for some region, unless it is told which one the server has. */
@@ -31,7 +35,10 @@ public final class SignedAuthentication implements Authentication {
      *
      * @param region for which requests must be signed, or null if any will do
      */
-    public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region) {
+    public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region) { this(identities, clock, region, () -> null); }
+
+/** @param doubt says why the users may be out of date, or null. Nobody gets in meanwhile, and clients turn to another node */
+public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region, Supplier<@Nullable String> doubt) { this.doubt = doubt;
         this.identities = identities;
         this.clock = clock;
         this.verifier = new SignatureVerifier(identities, clock, region);
@@ -40,7 +47,7 @@ public final class SignedAuthentication implements Authentication {
     }
 
     @Override
-    public Caller authenticate(HttpCall call) {
+    public Caller authenticate(HttpCall call) { requireCurrent();
 
         SignatureVerifier suitable =
                 Endpoint.isOfScaling(call) ? ofScaling : Endpoint.isOfDriver(call) ? ofDriver : verifier;
@@ -49,12 +56,12 @@ public final class SignedAuthentication implements Authentication {
 
     /** Each state of the credentials has its own keys, so a session that begins after a change shares nothing with earlier ones. */
     @Override
-    public Admission admit(HttpCall call) {
+    public Admission admit(HttpCall call) { requireCurrent();
         return admission(ofDriver.verify(signedRequest(call)).key(), call.peer());
     }
 
     @Override
-    public @Nullable Claim claim(String keyId, InetSocketAddress peer) {
+    public @Nullable Claim claim(String keyId, InetSocketAddress peer) { requireCurrent();
         AccessKey key = identities.find(keyId);
         return key == null || !key.isStill(key, clock.instant())
                 ? null
@@ -67,7 +74,7 @@ public final class SignedAuthentication implements Authentication {
     }
 
     private Caller caller(@Nullable AccessKey key, InetSocketAddress peer) {
-        Permissions permissions = key == null ? null : identities.permissions(key.userName());
+        requireCurrent(); Permissions permissions = key == null ? null : identities.permissions(key.userName());
         if (permissions == null) {
             // The key or its user has ended since the signature was verified.
             throw new ServiceException(
@@ -76,7 +83,12 @@ public final class SignedAuthentication implements Authentication {
         return new Caller(key.userName(), new PolicyPermission(permissions, peer));
     }
 
-    static SignedRequest signedRequest(HttpCall call) {
+    private void requireCurrent() {
+String cause = doubt.get();
+if (cause != null) { throw ServiceException.of(new StoreException(ErrorCode.UNAVAILABLE, "This node admits no client: " + cause)); }
+}
+
+static SignedRequest signedRequest(HttpCall call) {
         String target = call.target();
         int question = target.indexOf('?');
         return new SignedRequest(

@@ -46,7 +46,9 @@ public final class LiveIdentities implements AccessKeys {
     /** The stamp is taken first: a change while the file is read is noticed the next time. */
     private static State load(CredentialsFile file, String account) throws IOException {
         Stamp stamp = file.stamp();
-        Identities identities = file.read();
+        return stateOf(file.read(), account, stamp); }
+
+private static State stateOf(Identities identities, String account, @Nullable Stamp stamp) {
         Map<String, AccessKey> keys = new HashMap<>();
         Map<String, Permissions> permissions = new HashMap<>();
         for (User user : identities.users().values()) {
@@ -77,7 +79,10 @@ public final class LiveIdentities implements AccessKeys {
         return true;
     }
 
-    @Override
+    /** Puts the users of a cluster in force. The caller no longer refreshes. */
+public void replace(Identities identities) { state = stateOf(identities, account, null); }
+
+@Override
     public @Nullable AccessKey find(String accessKeyId) {
         return state.keys().get(accessKeyId);
     }

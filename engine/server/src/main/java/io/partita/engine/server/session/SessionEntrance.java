@@ -1,5 +1,7 @@
 package io.partita.engine.server.session;
 
+import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
@@ -110,8 +112,8 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
 
     @Override
     public @Nullable KeyHolder find(String keyId, InetSocketAddress peer) {
-        Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
-        return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password());
+        try { Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
+        return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password()); } catch (ServiceException outOfDate) { throw new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(outOfDate.getMessage()), outOfDate); }
     }
 
     @Override

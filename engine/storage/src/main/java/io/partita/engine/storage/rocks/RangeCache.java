@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class RangeCache {
     private static final int LOGGED_CHANGES = 1_024;
 
-    /** A run is old when this many times the size of the cache were read since its last use. */
-    private static final int OLD_AFTER_SIZES = 8;
+    
 
     /** Each change copies a part of its run. After so many without a reader, reading the run again is cheaper. */
     private static final int MOST_UNREAD_CHANGES = 32;
@@ -42,7 +41,7 @@ final class RangeCache {
     /** So many of the latest changed runs keep their former versions. */
     private static final int KEPT_VERSIONS = 128;
 
-    private final long maxBytes;
+    private final RangeRoom room;
     private final boolean keepsFormer;
     /** By their first keys. They do not overlap. */
     private final ConcurrentNavigableMap<byte[], CachedRun> runs = new ConcurrentSkipListMap<>(KeyOrder::compare);
@@ -56,8 +55,7 @@ final class RangeCache {
     private final byte[][] changedFrom = new byte[LOGGED_CHANGES][];
 
     private final byte[] @Nullable [] changedTo = new byte[LOGGED_CHANGES][];
-    /** The bytes that long walks have read. */
-    private final AtomicLong clock = new AtomicLong();
+    
 
     private final RunCounts counts = new RunCounts();
     private final Queue<CachedRun> withFormer = new ArrayDeque<>();
@@ -67,14 +65,12 @@ final class RangeCache {
 
     private long logged;
     private volatile long written;
-    private volatile long bytes;
-    /** Before this time of the clock, no run can be old. */
-    private volatile long nextSweep;
+    
 
     /** @param keepsFormer whether its readers ask for former versions */
-    RangeCache(long maxBytes, boolean keepsFormer) {
+    RangeCache(RangeRoom room, boolean keepsFormer) {
         this.keepsFormer = keepsFormer;
-        this.maxBytes = maxBytes;
+        this.room = room;
     }
 
     /** To be noted before the state of a walk is fixed. */
@@ -121,7 +117,7 @@ final class RangeCache {
             }
             version = former.run();
         }
-        long now = clock.get();
+        long now = room.clock.get();
         if (run.usedAt != now) {
             run.usedAt = now;
         }
@@ -142,23 +138,14 @@ final class RangeCache {
 
     /** Takes note of bytes that a long walk has read, from here or from the database. */
     void advance(long read) {
-        clock.addAndGet(read);
+        room.clock.addAndGet(read);
     }
 
     /** Whether a run of this size is worth making. */
     boolean hasRoom(long more) {
-        if (bytes + more > maxBytes && more <= maxBytes && clock.get() >= nextSweep) {
-            sweep();
-        }
-        return bytes + more <= maxBytes;
-    }
+        return room.makeRoom(more); }
 
-    private synchronized void sweep() {
-        long now = clock.get();
-        runs.values().stream()
-                .filter(run -> now - run.usedAt > OLD_AFTER_SIZES * maxBytes)
-                .forEach(this::remove);
-        nextSweep = now + maxBytes;
+synchronized void removeUnusedSince(long time) { runs.values().stream().filter(run -> run.usedAt < time).forEach(this::remove);
     }
 
     synchronized void offer(CachedRun run) {
@@ -195,13 +182,13 @@ final class RangeCache {
 
     private boolean takes(CachedRun run) {
         Map.Entry<byte[], CachedRun> last = runs.lowerEntry(run.to);
-        return bytes + run.bytes() <= maxBytes
+        return room.fits(run.bytes())
                 && (last == null || !last.getValue().reaches(run.from))
                 && isUnchanged(run);
     }
 
     private synchronized void add(CachedRun run) {
-        run.usedAt = clock.get();
+        run.usedAt = room.clock.get();
         put(run);
         counts.add(run, 1);
     }
@@ -210,7 +197,7 @@ final class RangeCache {
         runs.put(run.from, run);
         byFirstKey.put(new RowKey(run.from), run);
         byEnd.put(new RowKey(run.to), run);
-        bytes += run.bytes();
+        room.bytes.addAndGet(run.bytes());
     }
 
     private boolean isUnchanged(CachedRun run) {
@@ -273,13 +260,13 @@ final class RangeCache {
     /** An emptied run joins its neighbours, so that one run spans all the tombstones at the head of a queue. */
     private synchronized void replace(CachedRun run, CachedRun changed) {
         if (changed.bytes() > Math.max(run.bytes(), 2 * CachedEntries.RUN_BYTES)
-                || bytes + changed.bytes() - run.bytes() > maxBytes) {
+                || !room.fits(changed.bytes() - run.bytes())) {
             remove(run);
         } else if (changed.values.length == 0) {
             remove(run);
             addJoined(changed);
         } else {
-            bytes -= run.bytes();
+            room.bytes.addAndGet(-run.bytes());
             keepFormer(run, changed);
             put(changed);
         }
@@ -300,7 +287,7 @@ final class RangeCache {
         counts.add(run, -1);
         byFirstKey.remove(new RowKey(run.from));
         byEnd.remove(new RowKey(run.to));
-        bytes -= run.bytes();
+        room.bytes.addAndGet(-run.bytes());
     }
 
     /** The database has the batch. */

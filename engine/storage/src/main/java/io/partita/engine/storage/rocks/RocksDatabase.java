@@ -47,8 +47,7 @@ import org.rocksdb.WriteOptions;
 final class RocksDatabase implements AutoCloseable {
     private static final int BLOOM_BITS = 10;
     private static final long BLOCK_BYTES = 8 << 10;
-    private static final long ANY_ENTRY_SIZE = 0;
-    private static final int AUTOMATIC_SHARDS = -1;
+    
     private static final int TABLE_FORMAT = 6;
     private static final int MAX_OPEN_FILES = 1000;
     private static final long LOG_FILE_BYTES = 1 << 20;
@@ -96,14 +95,14 @@ final class RocksDatabase implements AutoCloseable {
      *
      * @throws StoreException CORRUPTION if something that was acknowledged is missing in the log
      */
-    static RocksDatabase open(DataDirectory directory, DiskReserve reserve, StoreBudget budget)
+    static RocksDatabase open(DataDirectory directory, DiskReserve reserve, StoreCaches caches)
             throws RocksDBException {
 
         LogRepair.run(directory);
         Deque<RocksObject> owned = new ArrayDeque<>();
         try {
             // Compactions would rewrite the linked files of a working copy into the temporary directory.
-            Options options = options(budget, owned).setDisableAutoCompactions(directory.isReadOnly());
+            Options options = options(caches, owned).setDisableAutoCompactions(directory.isReadOnly());
             return new RocksDatabase(
                     RocksDB.open(options, directory.data().toString()), directory.data(), reserve, owned);
         } catch (RocksDBException | RuntimeException e) {
@@ -112,13 +111,13 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    private static Options options(StoreBudget budget, Deque<RocksObject> owned) {
+    private static Options options(StoreCaches caches, Deque<RocksObject> owned) {
         Options options = withInsertionHints();
         owned.push(options);
         return options.setCreateIfMissing(true)
-                .setTableFormatConfig(tables(budget, owned))
+                .setTableFormatConfig(tables(caches, owned))
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setWriteBufferSize(budget.writeBufferBytes())
+                .setWriteBufferSize(caches.budget.writeBufferBytes())
                 .setMaxWriteBufferNumber(2)
                 .setLevel0SlowdownWritesTrigger(BulkPeriods.SLOWING_FILES)
                 .setLevel0StopWritesTrigger(BulkPeriods.STOPPING_FILES)
@@ -157,13 +156,12 @@ final class RocksDatabase implements AutoCloseable {
      * release 0.1.0 have such filters until they are compacted. They fit this cache, which needs no locks and so has
      * shards of 32 MB or more.
      */
-    private static BlockBasedTableConfig tables(StoreBudget budget, Deque<RocksObject> owned) {
-        Cache blocks = new HyperClockCache(budget.blockCacheBytes(), ANY_ENTRY_SIZE, AUTOMATIC_SHARDS, false);
-        owned.push(blocks);
+    private static BlockBasedTableConfig tables(StoreCaches caches, Deque<RocksObject> owned) {
+        
         BloomFilter filter = new BloomFilter(BLOOM_BITS);
         owned.push(filter);
         return new BlockBasedTableConfig()
-                .setBlockCache(blocks)
+                .setBlockCache(caches.blocks())
                 .setBlockSize(BLOCK_BYTES)
                 .setFilterPolicy(filter)
                 .setPartitionFilters(true)

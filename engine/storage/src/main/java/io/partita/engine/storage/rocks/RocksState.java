@@ -22,7 +22,7 @@ final class RocksState implements OrderedStore.State {
     @Override
     public byte @Nullable [] get(byte[] key) {
         checkOpen();
-        RowKey row = new RowKey(key);
+        RowKey row = rows.key(key);
         if (isUnchanged(row)) {
             byte[] value = store.get(row);
             if (isUnchanged(row)) {

@@ -41,7 +41,7 @@ public final class RocksStore implements UnloggedStore {
 
     private final DataDirectory directory;
     private final boolean logged;
-    private final StoreBudget budget;
+    private final StoreCaches caches;
     private final RowCache rows;
     private final RangeCache ranges;
     /** Its cache gets every change before {@link #ranges} does, so the numbers of that one hold for both. */
@@ -64,14 +64,14 @@ public final class RocksStore implements UnloggedStore {
 
     private boolean closed;
 
-    private RocksStore(DataDirectory directory, StoreBudget budget) {
+    private RocksStore(DataDirectory directory, StoreCaches caches) {
         this.directory = directory;
         this.logged = directory.kind() == StoreKind.LOGGED;
-        this.budget = budget;
+        this.caches = caches;
         this.reserve = new DiskReserve(directory);
-        this.rows = new RowCache(budget.rowCacheBytes());
-        this.ranges = new RangeCache(budget.rangeCacheBytes(), true);
-        this.shortRanges = new ShortRanges(new RangeCache(budget.rangeCacheBytes() / 4, false), ranges);
+        this.rows = caches.rows;
+        this.ranges = caches.ranges;
+        this.shortRanges = new ShortRanges(caches.shortRanges, ranges);
         this.walks = new OpenWalks(directory.path());
     }
 
@@ -96,13 +96,12 @@ public final class RocksStore implements UnloggedStore {
     }
 
     private static RocksStore open(DataDirectory directory, StoreBudget budget) {
-        try {
-            RocksStore store = new RocksStore(directory, budget);
+        StoreCaches caches = new StoreCaches(budget); try { RocksStore store = new RocksStore(directory, caches);
             store.openDatabase();
             directory.closeFiles();
             return store;
         } catch (RuntimeException e) {
-            directory.close();
+            caches.close(); directory.close();
             throw e;
         }
     }
@@ -117,7 +116,7 @@ public final class RocksStore implements UnloggedStore {
             reserve.spend();
         }
         try {
-            database = RocksDatabase.open(directory, reserve, budget);
+            database = RocksDatabase.open(directory, reserve, caches);
         } catch (RocksDBException e) {
             throw RocksFailure.ofRead(directory.path(), e);
         }
@@ -125,7 +124,7 @@ public final class RocksStore implements UnloggedStore {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        return get(new RowKey(key));
+        return get(rows.key(key));
     }
 
     byte @Nullable [] get(RowKey row) {
@@ -163,7 +162,7 @@ public final class RocksStore implements UnloggedStore {
         List<byte[]> missing = new ArrayList<>();
         int[] places = new int[asked.length];
         for (int i = 0; i < asked.length; i++) {
-            asked[i] = new RowKey(keys.get(i));
+            asked[i] = rows.key(keys.get(i));
             values.add(rows.get(asked[i]));
             long stamp = rows.stamp(asked[i]);
             if (!RowCache.isUnchanged(stamp, noted)) {
@@ -401,7 +400,7 @@ public final class RocksStore implements UnloggedStore {
         long hold = lifecycle.writeLock();
         try {
             closed = true;
-            closeDatabase();
+            closeDatabase(); caches.close();
         } finally {
             lifecycle.unlockWrite(hold);
         }

@@ -48,13 +48,17 @@ final class RowCache {
 
     private final Cache<RowKey, byte[]> rows;
     private final boolean enabled;
+private final int store;
     private final AtomicLongArray stripes = new AtomicLongArray(STRIPES);
     /** Odd during a commit, and another number after it. */
     private volatile long commits;
 
-    RowCache(long maxBytes) {
-        enabled = maxBytes > 0;
-        rows = Caffeine.newBuilder()
+    /** @param rows from {@link #newRows}; they may also have those of stores with other numbers */
+RowCache(Cache<RowKey, byte[]> rows, int store) { this.rows = rows; this.store = store; this.enabled = rows.policy().eviction().orElseThrow().getMaximum() > 0; }
+
+RowKey key(byte[] bytes) { return new RowKey(store, bytes); }
+
+static Cache<RowKey, byte[]> newRows(long maxBytes) { return Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher((RowKey key, byte[] value) -> ROW_OVERHEAD_BYTES + key.bytes().length + value.length)
                 // Upkeep is a little work now and then; it needs no thread of its own.
@@ -113,7 +117,7 @@ final class RowCache {
                 beginAll();
                 removeRange(change);
             } else {
-                RowKey key = new RowKey(change.key());
+                RowKey key = key(change.key());
                 beginStripe(stripe(key));
                 if (rows.asMap().remove(key) != null) {
                     cached.add(key);
@@ -136,7 +140,7 @@ final class RowCache {
                 removeRange(change);
                 all = true;
             } else if (!cached.isEmpty()) {
-                RowKey key = new RowKey(change.key());
+                RowKey key = key(change.key());
                 if (operand == null || operand.length > MAX_ROW_BYTES) {
                     rows.invalidate(key);
                 } else if (cached.contains(key)) {
@@ -148,7 +152,7 @@ final class RowCache {
             // A look at every stripe costs less than hashing so many keys again.
             endAll();
         } else {
-            batch.changes().forEach(change -> endStripe(stripe(new RowKey(change.key()))));
+            batch.changes().forEach(change -> endStripe(stripe(key(change.key()))));
         }
         commits = (commits | 1) + 1;
     }
@@ -157,7 +161,7 @@ final class RowCache {
     void suspend() {
         commits = commits | 1;
         beginAll();
-        rows.invalidateAll();
+        rows.asMap().keySet().removeIf(key -> key.store == store);
     }
 
     void resume() {
@@ -170,7 +174,7 @@ final class RowCache {
         byte @Nullable [] to = range.operand();
         rows.asMap()
                 .keySet()
-                .removeIf(key -> Arrays.compareUnsigned(key.bytes(), from) >= 0
+                .removeIf(key -> key.store == store && Arrays.compareUnsigned(key.bytes(), from) >= 0
                         && (to == null || to.length == 0 || Arrays.compareUnsigned(key.bytes(), to) < 0));
     }
 

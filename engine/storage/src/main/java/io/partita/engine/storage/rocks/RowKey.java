@@ -8,7 +8,13 @@ final class RowKey {
     private final byte[] bytes;
     private final int hash;
 
-    RowKey(byte[] bytes) {
+/** The number of its store among those that share a cache. */
+final int store;
+
+
+    RowKey(byte[] bytes) { this(0, bytes); }
+
+RowKey(int store, byte[] bytes) { this.store = store;
         this.bytes = bytes;
         this.hash = KeyEncoding.hashCodeOf(bytes);
     }
@@ -19,7 +25,7 @@ final class RowKey {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RowKey that && hash == that.hash && Arrays.equals(bytes, that.bytes);
+        return other instanceof RowKey that && hash == that.hash && store == that.store && Arrays.equals(bytes, that.bytes);
     }
 
     @Override

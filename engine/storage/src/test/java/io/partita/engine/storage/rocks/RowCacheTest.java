@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** The orders in which a reader and a commit can meet, one by one. */
 class RowCacheTest {
-    private final RowCache cache = new RowCache(1 << 20);
+    private final RowCache cache = new RowCache(RowCache.newRows(1 << 20), 0);
     private final RowKey key = new RowKey(bytes("key"));
     private final RowKey other = new RowKey(bytes("other"));
 
@@ -123,7 +123,7 @@ class RowCacheTest {
 
     @Test
     void isBounded() {
-        RowCache small = new RowCache(10_000);
+        RowCache small = new RowCache(RowCache.newRows(10_000), 0);
         for (int i = 0; i < 1000; i++) {
             RowKey row = new RowKey(bytes("key" + i));
             small.offer(row, new byte[900], small.stamp(row));

@@ -1,5 +1,6 @@
 package io.partita.engine.partitions.partition.changes;
 
+import java.util.stream.Stream;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
@@ -150,10 +151,13 @@ public final class ChangeLog {
         Extent extent = renewed.getOrDefault(partition, extents.get(partition));
         return (extent != null && extent.stagedRecords > 0)
                 || (origins.stagedOf(partition) != null
-                        && extents.values().stream().anyMatch(other -> other.stagedRecords > 0));
+                        && hasStagedRecords());
     }
 
-    public void append(WriteBatch batch, int partition, ChangeRecord change) {
+    /** Replicas cut their log into different batches, so a staged removal counts as a committed one does. */
+private boolean hasStagedRecords() { return Stream.concat(extents.keySet().stream(), renewed.keySet().stream()).anyMatch(id -> renewed.getOrDefault(id, extents.get(id)).stagedRecords > 0); }
+
+public void append(WriteBatch batch, int partition, ChangeRecord change) {
         batch.put(key(partition, change.sequence()), change.encode());
         Extent extent = markDirty(partition);
         if (extent.stagedRecords == 0) {
