@@ -275,11 +275,15 @@ public class PartitaDataSource extends Unwrappable implements DataSource {
         return Boolean.parseBoolean(get(ConnectionProperty.ALLOW_DROP_ALL));
     }
 
-    public void setStorageCacheBytes(long value) { put(properties, ConnectionProperty.STORAGE_CACHE_BYTES, String.valueOf(value)); }
+    public void setStorageCacheBytes(long value) {
+        put(properties, ConnectionProperty.STORAGE_CACHE_BYTES, String.valueOf(value));
+    }
 
-public long getStorageCacheBytes() { return Long.parseLong(get(ConnectionProperty.STORAGE_CACHE_BYTES)); }
+    public long getStorageCacheBytes() {
+        return Long.parseLong(get(ConnectionProperty.STORAGE_CACHE_BYTES));
+    }
 
-public void setArchive(@Nullable String value) {
+    public void setArchive(@Nullable String value) {
         put(properties, ConnectionProperty.ARCHIVE, value);
     }
 

@@ -1,12 +1,12 @@
 package io.partita.planner;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lease.Leases;
 import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.scope.PrefixedStore;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.parser.StatementParser;
 import io.partita.planner.bind.ViewDefinitionBinder;
 import io.partita.planner.bind.definition.RulesBinder;
@@ -335,6 +335,8 @@ public final class QueryEngine implements AutoCloseable {
         }
     }
 
-/** Where a cluster keeps the colocated tables of this database. */
-public DatabaseHome home() { return transactions.store().catalogWatch().homeOf(""); }
+    /** Where a cluster keeps the colocated tables of this database. */
+    public DatabaseHome home() {
+        return transactions.store().catalogWatch().homeOf("");
+    }
 }

@@ -201,8 +201,13 @@ public enum ConnectionProperty {
             "",
             Allowed.ANY_TEXT,
             "The directory for the backups of a database in a directory; without it, its folder archive."),
-    STORAGE_CACHE_BYTES("storageCacheBytes", "0", 0, StoreLocation.Directory.MOST_CACHE_BYTES, "Bytes of memory in which a database in a directory caches its data; 0 takes the usual sizes."),
-THROTTLE(
+    STORAGE_CACHE_BYTES(
+            "storageCacheBytes",
+            "0",
+            0,
+            StoreLocation.Directory.MOST_CACHE_BYTES,
+            "Bytes of memory in which a database in a directory caches its data; 0 takes the usual sizes."),
+    THROTTLE(
             "throttle",
             "false",
             "false|true",
@@ -389,7 +394,8 @@ THROTTLE(
 
     /** Whether it says how a store is reached, so that it cannot be changed once it is open. */
     public boolean reachesStore() {
-        return this == ARCHIVE || this == STORAGE_CACHE_BYTES
+        return this == ARCHIVE
+                || this == STORAGE_CACHE_BYTES
                 || this == EXECUTION
                 || this == VIEWS_FILE
                 || this == WRITE_UNITS_PER_SECOND

@@ -132,14 +132,20 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
 
     private static StoreTarget target(String rest, ConnectionSettings settings) throws SQLException {
         String archive = settings.text(ConnectionProperty.ARCHIVE);
-        boolean throttles = settings.is(ConnectionProperty.THROTTLE); long cacheBytes = settings.number(ConnectionProperty.STORAGE_CACHE_BYTES);
+        boolean throttles = settings.is(ConnectionProperty.THROTTLE);
+        long cacheBytes = settings.number(ConnectionProperty.STORAGE_CACHE_BYTES);
         if (!Databases.isName(settings.text(ConnectionProperty.DATABASE))) {
             throw refused(Databases.NAME_RULE);
         } else if (!settings.text(ConnectionProperty.TABLE_PREFIX).matches("[A-Za-z0-9_.-]{0,100}")) {
             throw refused("the property tablePrefix has at most 100 letters, digits, and the signs _ - and .");
         } else if (!archive.isEmpty() && !rest.startsWith("file:")) {
-            throw refused("the property archive is for a database in a directory; a server takes the option --archive"); } else if (cacheBytes > 0 && !rest.startsWith("file:")) { throw refused("the property storageCacheBytes is for a database in a directory; a server takes the option --storage-cache");
-} else if (cacheBytes > 0 && cacheBytes < StoreLocation.Directory.LEAST_CACHE_BYTES) { throw refused("the property storageCacheBytes is at least " + StoreLocation.Directory.LEAST_CACHE_BYTES + ", or 0 for the usual sizes");
+            throw refused("the property archive is for a database in a directory; a server takes the option --archive");
+        } else if (cacheBytes > 0 && !rest.startsWith("file:")) {
+            throw refused(
+                    "the property storageCacheBytes is for a database in a directory; a server takes the option --storage-cache");
+        } else if (cacheBytes > 0 && cacheBytes < StoreLocation.Directory.LEAST_CACHE_BYTES) {
+            throw refused("the property storageCacheBytes is at least " + StoreLocation.Directory.LEAST_CACHE_BYTES
+                    + ", or 0 for the usual sizes");
         } else if (throttles && (rest.startsWith("//") || rest.startsWith("dynamodb://"))) {
             throw refused(
                     "the property throttle is for a database in this process; a server takes the option --throttle");
@@ -154,7 +160,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
                     rest.substring("file:".length()),
                     settings.is(ConnectionProperty.READ_ONLY),
                     archive.isEmpty() ? null : archive,
-                    throttles, cacheBytes);
+                    throttles,
+                    cacheBytes);
         } else if (rest.startsWith("//")) {
             return EndpointTargets.cluster(rest.substring("//".length()), settings);
         } else if (rest.startsWith("dynamodb://")) {
@@ -163,7 +170,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
         throw refused("the URL '" + PREFIX + rest + "' names no kind of store; " + FORMS);
     }
 
-    private static StoreTarget directory(String path, boolean readOnly, @Nullable String archive, boolean throttles, long cacheBytes)
+    private static StoreTarget directory(
+            String path, boolean readOnly, @Nullable String archive, boolean throttles, long cacheBytes)
             throws SQLException {
         if (path.isBlank()) {
             throw refused("the URL names no directory behind file:; " + FORMS);
@@ -176,7 +184,8 @@ public record ConnectionUrl(String address, StoreTarget target, ConnectionSettin
                     directory.toAbsolutePath().normalize(),
                     readOnly && Files.isDirectory(directory) && !Files.isWritable(directory),
                     archive,
-                    throttles, cacheBytes);
+                    throttles,
+                    cacheBytes);
         } catch (InvalidPathException invalid) {
             throw refused("'" + path + "' is no path: " + invalid.getReason());
         }

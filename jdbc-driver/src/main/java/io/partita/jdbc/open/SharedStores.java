@@ -85,7 +85,9 @@ public final class SharedStores {
                 if (!Objects.equals(open.archive(), wanted.archive())) {
                     throw openOtherwise("The data directory " + wanted.path(), "archive");
                 } else if (open.throttles() != wanted.throttles()) {
-                    throw openOtherwise("The data directory " + wanted.path(), "throttle"); } else if (open.cacheBytes() != wanted.cacheBytes()) { throw openOtherwise("The data directory " + wanted.path(), "storageCacheBytes");
+                    throw openOtherwise("The data directory " + wanted.path(), "throttle");
+                } else if (open.cacheBytes() != wanted.cacheBytes()) {
+                    throw openOtherwise("The data directory " + wanted.path(), "storageCacheBytes");
                 }
             }
         }
@@ -129,7 +131,8 @@ public final class SharedStores {
                                     .normalize(),
                             directory.readOnly(),
                             directory.archive(),
-                            directory.throttles(), directory.cacheBytes());
+                            directory.throttles(),
+                            directory.cacheBytes());
                 } catch (IOException unreadable) {
                     // Opening it says what is wrong.
                     return directory;
@@ -197,7 +200,8 @@ public final class SharedStores {
 
     private static StoreLocation location(StoreTarget target) {
         if (target instanceof Directory directory) {
-            return new StoreLocation.Directory(directory.path(), directory.archive(), directory.throttles(), directory.cacheBytes());
+            return new StoreLocation.Directory(
+                    directory.path(), directory.archive(), directory.throttles(), directory.cacheBytes());
         }
         if (target instanceof Endpoint endpoint) {
             return endpoint.location();

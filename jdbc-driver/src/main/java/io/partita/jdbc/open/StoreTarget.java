@@ -21,7 +21,8 @@ public sealed interface StoreTarget {
      * @param readOnly whether the directory cannot be written, and the connection has asked only to read
      * @param archive null for a folder in the directory
      */
-    record Directory(Path path, boolean readOnly, @Nullable String archive, boolean throttles, long cacheBytes) implements StoreTarget {
+    record Directory(Path path, boolean readOnly, @Nullable String archive, boolean throttles, long cacheBytes)
+            implements StoreTarget {
         public Directory(Path path) {
             this(path, false, null, false, 0);
         }

@@ -1,8 +1,7 @@
 package io.partita.pgwire.signin;
 
-import org.jspecify.annotations.Nullable;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.endpoint.Secret;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.SessionHost;
@@ -25,6 +24,7 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The entrance of a server or node. A client proves its access key by SCRAM, and gets the workspace that the driver's sessions of that key have. */
 public final class ServerEntrance implements Entrance {
@@ -125,8 +125,12 @@ public final class ServerEntrance implements Entrance {
         return settings;
     }
 
-/** The SQLSTATE makes a client with several hosts try the next one. */
-private SessionHost.@Nullable KeyHolder find(String name, ClientSocket socket) throws SQLException {
-try { return host.find(name, socket.peer()); } catch (StoreException outOfDate) { throw new SQLException(outOfDate.getMessage(), "57P03", outOfDate); }
-}
+    /** The SQLSTATE makes a client with several hosts try the next one. */
+    private SessionHost.@Nullable KeyHolder find(String name, ClientSocket socket) throws SQLException {
+        try {
+            return host.find(name, socket.peer());
+        } catch (StoreException outOfDate) {
+            throw new SQLException(outOfDate.getMessage(), "57P03", outOfDate);
+        }
+    }
 }

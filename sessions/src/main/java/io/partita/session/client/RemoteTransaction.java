@@ -219,7 +219,9 @@ final class RemoteTransaction implements SessionTransaction {
                     : new RemoteCommit(
                             session,
                             bound,
-                            new RequestToken(bound.home().steer(RequestToken.unique(UUID.fromString(token)).text())),
+                            new RequestToken(bound.home()
+                                    .steer(RequestToken.unique(UUID.fromString(token))
+                                            .text())),
                             imitation != null,
                             sparesLocks && bound.canSpareLocks());
         } finally {

@@ -1,10 +1,10 @@
 package io.partita.session.client;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.session.SessionFrame;
 import io.partita.engine.api.session.SessionLink;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.Execution;
@@ -45,7 +45,7 @@ final class SessionChannel {
     private final Queue<SessionRequest> releases = new ConcurrentLinkedQueue<>();
 
     private long lastSign;
-private boolean hasReplied;
+    private boolean hasReplied;
 
     SessionChannel(SessionLink link, Protocol protocol, SessionSource source) {
         this.messages = new Messages(protocol);
@@ -108,9 +108,11 @@ private boolean hasReplied;
         }
     }
 
-    DatabaseHome home() { return standing.home(); }
+    DatabaseHome home() {
+        return standing.home();
+    }
 
-boolean canSpareLocks() {
+    boolean canSpareLocks() {
         return messages.canSpareLocks();
     }
 
@@ -129,7 +131,11 @@ boolean canSpareLocks() {
             link.send(frame);
             isSent = true;
             Reply reply = awaitReply(limit);
-            if (!hasReplied || !home().equals(reply.standing().home())) { source.dialler().prefer(source.tablePrefix(), reply.standing().home()); } hasReplied = true; standing = reply.standing();
+            if (!hasReplied || !home().equals(reply.standing().home())) {
+                source.dialler().prefer(source.tablePrefix(), reply.standing().home());
+            }
+            hasReplied = true;
+            standing = reply.standing();
             if (reply.isCutOff()) {
                 link.avoidNode();
             }

@@ -1,11 +1,11 @@
 package io.partita.session.service;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.session.SessionFrame;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.execute.BatchResult;
 import io.partita.planner.execute.Outcome;
@@ -124,7 +124,11 @@ final class SessionState {
         return messages.of(new Reply(
                 result,
                 statement == null ? Reply.Effects.NONE : statement.effects(),
-                new Reply.Standing(transaction.held(), results.size(), isEmpty(), workspace.isOpen() ? workspace.engine().home() : DatabaseHome.NONE)));
+                new Reply.Standing(
+                        transaction.held(),
+                        results.size(),
+                        isEmpty(),
+                        workspace.isOpen() ? workspace.engine().home() : DatabaseHome.NONE)));
     }
 
     private Payload perform(SessionRequest request) {

@@ -1,7 +1,7 @@
 package io.partita.session.wire;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.planner.model.error.QueryErrorCode;
 import io.partita.planner.model.session.DrawnNumbers;
 import io.partita.planner.model.session.Execution;

@@ -1,8 +1,8 @@
 package io.partita.session.wire;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.request.Consumed;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.parser.syntax.Position;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.BrokenConstraint;
@@ -145,7 +145,9 @@ final class Revisions {
             .with(Payload.Outline.class, "catalog")
             .adding(3, Failure.class, "constraint", null)
             .with(BrokenConstraint.class, "name table parts duplicate")
-            .with(DatabaseHome.class, "leader position homes").adding(4, Reply.Standing.class, "home", DatabaseHome.NONE).adding(4, BrokenConstraint.class, "detail", "")
+            .with(DatabaseHome.class, "leader position homes")
+            .adding(4, Reply.Standing.class, "home", DatabaseHome.NONE)
+            .adding(4, BrokenConstraint.class, "detail", "")
             .adding(4, SessionRequest.Settings.class, "loadRows", 0L)
             .adding(4, ValueOrigin.class, "SQL_TABLE", ValueOrigin.UNKNOWN)
             .adding(4, SessionOptions.ScanPolicy.class, "AUTO", SessionOptions.ScanPolicy.REJECT);

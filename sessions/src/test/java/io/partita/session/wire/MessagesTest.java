@@ -1,6 +1,5 @@
 package io.partita.session.wire;
 
-import io.partita.engine.api.table.DatabaseHome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeType;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.session.SessionFrame;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.planner.PreparedQuery;
 import io.partita.planner.model.error.QueryException;
 import io.partita.planner.model.session.DrawnNumbers;

@@ -42,7 +42,9 @@ final class OptionGroups implements IHelpSectionRenderer {
                             "--pg-property",
                             "--pg-allow-loosening",
                             "--pg-read-units-per-hour")),
-            new Group("Authentication:", List.of("--no-auth", "--credentials", "--key-file", "--credentials-lease", "--allow-origin")),
+            new Group(
+                    "Authentication:",
+                    List.of("--no-auth", "--credentials", "--key-file", "--credentials-lease", "--allow-origin")),
             new Group(
                     "Partitions and replicas:",
                     List.of(

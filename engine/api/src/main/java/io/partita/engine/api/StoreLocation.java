@@ -26,15 +26,16 @@ public sealed interface StoreLocation {
      * @param archive a directory or the address of an object store; null for a folder in this directory
      * @param throttles whether requests are limited to the units of their tables
      * @param cacheBytes for blocks, rows and ranges together; 0 for the usual sizes
- */
-record Directory(Path path, @Nullable String archive, boolean throttles, long cacheBytes) implements StoreLocation {
-/** Smaller caches would not even hold the indexes of files. */
-public static final long LEAST_CACHE_BYTES = 16_000_000;
+     */
+    record Directory(Path path, @Nullable String archive, boolean throttles, long cacheBytes) implements StoreLocation {
+        /** Smaller caches would not even hold the indexes of files. */
+        public static final long LEAST_CACHE_BYTES = 16_000_000;
 
-public static final long MOST_CACHE_BYTES = 1_000_000_000_000L;
+        public static final long MOST_CACHE_BYTES = 1_000_000_000_000L;
 
-public Directory(Path path, @Nullable String archive, boolean throttles) { this(path, archive, throttles, 0); }
-
+        public Directory(Path path, @Nullable String archive, boolean throttles) {
+            this(path, archive, throttles, 0);
+        }
 
         public Directory(Path path) {
             this(path, null, false);

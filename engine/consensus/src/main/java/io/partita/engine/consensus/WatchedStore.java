@@ -1,6 +1,5 @@
 package io.partita.engine.consensus;
 
-import java.util.stream.Stream;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.UnloggedStore;
@@ -9,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,18 +69,26 @@ final class WatchedStore implements UnloggedStore {
     }
 
     @Override
-public Entries cachedRange(byte[] from, byte[] to) { return new WatchedEntries(watched(() -> store.cachedRange(from, to))); }
+    public Entries cachedRange(byte[] from, byte[] to) {
+        return new WatchedEntries(watched(() -> store.cachedRange(from, to)));
+    }
 
-@Override
-public void raiseFormat(Format format) { store.raiseFormat(format); }
+    @Override
+    public void raiseFormat(Format format) {
+        store.raiseFormat(format);
+    }
 
-@Override
-public void keepReserve() { store.keepReserve(); }
+    @Override
+    public void keepReserve() {
+        store.keepReserve();
+    }
 
-@Override
-public boolean isFull() { return store.isFull(); }
+    @Override
+    public boolean isFull() {
+        return store.isFull();
+    }
 
-@Override
+    @Override
     public State freeze() {
         return new WatchedState(watched(store::freeze));
     }
@@ -110,15 +118,23 @@ public boolean isFull() { return store.isFull(); }
         }
 
         @Override
-public Entries cachedRange(byte[] from, byte[] to) { return new WatchedEntries(watched(() -> state.cachedRange(from, to))); }
+        public Entries cachedRange(byte[] from, byte[] to) {
+            return new WatchedEntries(watched(() -> state.cachedRange(from, to)));
+        }
 
-@Override
-public Entries lazyRange(byte[] from, byte[] to, boolean descending) { return new WatchedEntries(watched(() -> state.lazyRange(from, to, descending))); }
+        @Override
+        public Entries lazyRange(byte[] from, byte[] to, boolean descending) {
+            return new WatchedEntries(watched(() -> state.lazyRange(from, to, descending)));
+        }
 
-@Override
-public Entries[] lazyRanges(byte[][] from, byte[][] to, boolean descending) { return Stream.of(watched(() -> state.lazyRanges(from, to, descending))).map(WatchedEntries::new).toArray(Entries[]::new); }
+        @Override
+        public Entries[] lazyRanges(byte[][] from, byte[][] to, boolean descending) {
+            return Stream.of(watched(() -> state.lazyRanges(from, to, descending)))
+                    .map(WatchedEntries::new)
+                    .toArray(Entries[]::new);
+        }
 
-@Override
+        @Override
         public void close() {
             state.close();
         }

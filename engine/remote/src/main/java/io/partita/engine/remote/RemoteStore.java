@@ -1,6 +1,5 @@
 package io.partita.engine.remote;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.CallerRights;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.DatabaseSettings;
@@ -43,6 +42,7 @@ import io.partita.engine.api.statistics.StatisticsRequest;
 import io.partita.engine.api.statistics.TableStatistics;
 import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
@@ -337,8 +337,10 @@ final class RemoteStore implements ItemStore, SessionDialler {
         return nodes.dial(protocol, tablePrefix);
     }
 
-@Override
-public void prefer(String tablePrefix, DatabaseHome home) { nodes.prefer(tablePrefix, home); }
+    @Override
+    public void prefer(String tablePrefix, DatabaseHome home) {
+        nodes.prefer(tablePrefix, home);
+    }
 
     @Override
     public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {

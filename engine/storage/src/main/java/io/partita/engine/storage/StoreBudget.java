@@ -2,6 +2,7 @@ package io.partita.engine.storage;
 
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
+
 /**
  * How much memory a store on disk may take. About; a store needs some more for what is in use at the moment.
  *
@@ -13,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param rangeCacheBytes on the heap, for long ranges that are read again, and a quarter as much again for short ones; 0 for none
  * @param sharedIn null for caches of its own. Stores with equal budgets that name a directory share their caches by need
  */
-public record StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes, @Nullable Path sharedIn) {
+public record StoreBudget(
+        long blockCacheBytes,
+        long writeBufferBytes,
+        long rowCacheBytes,
+        long rangeCacheBytes,
+        @Nullable Path sharedIn) {
     private static final long MEGABYTE = 1 << 20;
 
     /** 64 MB of blocks, two write buffers of 32 MB, 32 MB of rows, and of ranges a sixteenth of the heap, up to 256 MB. */
@@ -28,22 +34,26 @@ public record StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowC
         this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rowCacheBytes);
     }
 
-    public StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes) { this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rangeCacheBytes, null); }
+    public StoreBudget(long blockCacheBytes, long writeBufferBytes, long rowCacheBytes, long rangeCacheBytes) {
+        this(blockCacheBytes, writeBufferBytes, rowCacheBytes, rangeCacheBytes, null);
+    }
 
-public StoreBudget {
+    public StoreBudget {
         if (blockCacheBytes < 0 || writeBufferBytes < 64 << 10 || rowCacheBytes < 0 || rangeCacheBytes < 0) {
             throw new IllegalArgumentException("caches have 0 bytes or more and a write buffer has 64 KB or more, not "
                     + blockCacheBytes + ", " + rowCacheBytes + ", " + rangeCacheBytes + " and " + writeBufferBytes);
         }
     }
 
-/**
- * Divides one size among the caches. Rows and ranges get three quarters of it, up to a quarter of the heap, and blocks get the rest.
- *
- * @param bytes 0 leaves the caches as they are
- */
-public StoreBudget withCaches(long bytes) {
-long onHeap = Math.min(bytes / 4 * 3, Runtime.getRuntime().maxMemory() / 4);
-return bytes == 0 ? this : new StoreBudget(bytes - onHeap, writeBufferBytes, onHeap / 4, onHeap / 5 * 3, sharedIn);
-}
+    /**
+     * Divides one size among the caches. Rows and ranges get three quarters of it, up to a quarter of the heap, and blocks get the rest.
+     *
+     * @param bytes 0 leaves the caches as they are
+     */
+    public StoreBudget withCaches(long bytes) {
+        long onHeap = Math.min(bytes / 4 * 3, Runtime.getRuntime().maxMemory() / 4);
+        return bytes == 0
+                ? this
+                : new StoreBudget(bytes - onHeap, writeBufferBytes, onHeap / 4, onHeap / 5 * 3, sharedIn);
+    }
 }

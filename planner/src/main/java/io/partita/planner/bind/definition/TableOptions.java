@@ -1,9 +1,8 @@
 package io.partita.planner.bind.definition;
 
-import io.partita.engine.api.table.PlacementOption;
-import java.util.stream.Stream;
 import io.partita.engine.api.Capabilities;
 import io.partita.engine.api.gate.GatedTables;
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.parser.syntax.Expression.BooleanLiteral;
 import io.partita.parser.syntax.Expression.StringLiteral;
 import io.partita.parser.syntax.Statement.Option;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The options of WITH (…). */
 final class TableOptions {
@@ -24,8 +24,13 @@ final class TableOptions {
             new Choice("columns", TableTraits.COLUMNS_TAG, List.of(TableTraits.OPEN, TableTraits.CLOSED)),
             new Choice("constraints", GatedTables.OPTION, List.of("sql", GatedTables.ALWAYS)),
             new Choice(TableTraits.UNIQUE_INDEXES_OPTION, TableTraits.UNIQUE_INDEXES_TAG, List.of("true", "false")),
-            new Choice(PlacementOption.NAME, PlacementOption.TAG, Stream.of(PlacementOption.values()).map(PlacementOption::text).toList()),
-new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
+            new Choice(
+                    PlacementOption.NAME,
+                    PlacementOption.TAG,
+                    Stream.of(PlacementOption.values())
+                            .map(PlacementOption::text)
+                            .toList()),
+            new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), NameCase.INSENSITIVE.text())));
 
     private TableOptions() {}
 
@@ -59,7 +64,11 @@ new Choice(NameCase.OPTION, NameCase.TAG, List.of(NameCase.SENSITIVE.text(), Nam
                 throw Refusal.invalid(
                         "constraints = 'always' needs Partita's engine of release 0.4.0 on every node, because only that checks the writes of other clients; leave the option out, and find violations with CHECK TABLE",
                         option.position());
-            } else if (name.equals(PlacementOption.NAME) && (!store.hasGate() || store.awaitsForks())) { throw Refusal.invalid("placement needs Partita's engine of release 0.6.0 on every node; leave the option out", option.position()); } else if (!TableTraits.indexesUniques(tags) && !store.hasGate()) {
+            } else if (name.equals(PlacementOption.NAME) && (!store.hasGate() || store.awaitsForks())) {
+                throw Refusal.invalid(
+                        "placement needs Partita's engine of release 0.6.0 on every node; leave the option out",
+                        option.position());
+            } else if (!TableTraits.indexesUniques(tags) && !store.hasGate()) {
                 throw Refusal.invalid(
                         "unique_indexes = false needs Partita's engine of release 0.4.0 on every node, because only that writes guards for the rows of other clients; leave the option out",
                         option.position());

@@ -104,7 +104,13 @@ record CapacityRows(
 
     RowCursor partitions() {
         return rows(
-                List.of(number("partition_id"), text("hashes"), number("replica_set"), decimal("used_per_second"), text("placement"), text("reason")),
+                List.of(
+                        number("partition_id"),
+                        text("hashes"),
+                        number("replica_set"),
+                        decimal("used_per_second"),
+                        text("placement"),
+                        text("reason")),
                 name -> store.capacity().partitions(name).stream()
                         .map(use -> row(
                                 name,
@@ -112,7 +118,9 @@ record CapacityRows(
                                 use.partition(),
                                 String.format(Locale.ROOT, "%016x-%016x", use.firstHash(), use.lastHash()),
                                 use.replicaSet(),
-                                rounded(use.unitsPerSecond()), use.placement().isEmpty() ? null : use.placement(), use.reason().isEmpty() ? null : use.reason())));
+                                rounded(use.unitsPerSecond()),
+                                use.placement().isEmpty() ? null : use.placement(),
+                                use.reason().isEmpty() ? null : use.reason())));
     }
 
     /** A hidden partition key shows the values that it packs. */

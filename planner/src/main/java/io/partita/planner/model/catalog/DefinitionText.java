@@ -1,6 +1,5 @@
 package io.partita.planner.model.catalog;
 
-import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.api.capacity.Dimension;
 import io.partita.engine.api.gate.GatedTables;
 import io.partita.engine.api.table.ColumnDefault;
@@ -9,6 +8,7 @@ import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.KeySchema.KeyAttribute;
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.api.table.StreamView;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TimeToLive;
@@ -292,7 +292,10 @@ public final class DefinitionText {
         if (!TableTraits.indexesUniques(table.tags())) {
             options.put(TableTraits.UNIQUE_INDEXES_OPTION, "false");
         }
-        if (PlacementOption.of(table) != PlacementOption.AUTO) { options.put(PlacementOption.NAME, PlacementOption.of(table).text()); } if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
+        if (PlacementOption.of(table) != PlacementOption.AUTO) {
+            options.put(PlacementOption.NAME, PlacementOption.of(table).text());
+        }
+        if (table.tags().containsKey(Ordering.DECLINED_TAG)) {
             options.put(Ordering.OPTION, "false");
         } else if (Ordering.hasOrderedKey(table) && !(table.key().ordered() && TableTraits.isSqlTable(table))) {
             options.put(Ordering.OPTION, "true");

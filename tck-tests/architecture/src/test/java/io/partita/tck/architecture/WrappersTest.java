@@ -1,47 +1,58 @@
 package io.partita.tck.architecture;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.partita.engine.storage.OrderedStore;
-import org.junit.jupiter.api.Tag;
+
 import io.partita.engine.api.ItemStore;
-import java.util.Iterator;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import io.partita.engine.storage.OrderedStore;
 import java.lang.reflect.Field;
-import io.partita.engine.storage.OrderedReads;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A wrapper that inherits a default method hides what its target does better, and no result shows that. */
 @Tag("ci")
 class WrappersTest {
-@ParameterizedTest
-@ValueSource(classes = {OrderedStore.class, OrderedStore.State.class, ItemStore.class})
-void noWrapperInheritsADefaultThatATargetOverrides(Class<?> kind) {
-assertThat(hidden(kind, ProductClasses.loaded())).isEmpty();
-}
+    @ParameterizedTest
+    @ValueSource(classes = {OrderedStore.class, OrderedStore.State.class, ItemStore.class})
+    void noWrapperInheritsADefaultThatATargetOverrides(Class<?> kind) {
+        assertThat(hidden(kind, ProductClasses.loaded())).isEmpty();
+    }
 
-@Test
-void aForgetfulWrapperIsFound() {
-assertThat(hidden(Iterable.class, List.of(Forgetful.class, ArrayList.class))).containsExactlyInAnyOrder("Forgetful.forEach", "Forgetful.spliterator");
-}
+    @Test
+    void aForgetfulWrapperIsFound() {
+        assertThat(hidden(Iterable.class, List.of(Forgetful.class, ArrayList.class)))
+                .containsExactlyInAnyOrder("Forgetful.forEach", "Forgetful.spliterator");
+    }
 
-private record Forgetful(Iterable<String> target) implements Iterable<String> {
-@Override
-public Iterator<String> iterator() { return target.iterator(); }
-}
+    private record Forgetful(Iterable<String> target) implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return target.iterator();
+        }
+    }
 
-private static List<String> hidden(Class<?> kind, List<Class<?>> classes) {
-List<Class<?>> stores = classes.stream().filter(type -> kind.isAssignableFrom(type) && !type.isInterface()).toList();
-return stores.stream().filter(type -> Stream.of(type.getDeclaredFields()).map(Field::getType).anyMatch(kind::isAssignableFrom))
-.flatMap(wrapper -> Stream.of(kind.getMethods())
-.filter(method -> method.isDefault() && inherits(wrapper, method) && stores.stream().anyMatch(target -> !inherits(target, method)))
-.map(method -> wrapper.getSimpleName() + "." + method.getName())).toList();
-}
+    private static List<String> hidden(Class<?> kind, List<Class<?>> classes) {
+        List<Class<?>> stores = classes.stream()
+                .filter(type -> kind.isAssignableFrom(type) && !type.isInterface())
+                .toList();
+        return stores.stream()
+                .filter(type ->
+                        Stream.of(type.getDeclaredFields()).map(Field::getType).anyMatch(kind::isAssignableFrom))
+                .flatMap(wrapper -> Stream.of(kind.getMethods())
+                        .filter(method -> method.isDefault()
+                                && inherits(wrapper, method)
+                                && stores.stream().anyMatch(target -> !inherits(target, method)))
+                        .map(method -> wrapper.getSimpleName() + "." + method.getName()))
+                .toList();
+    }
 
-private static boolean inherits(Class<?> type, Method method) { return List.of(type.getMethods()).contains(method); }
+    private static boolean inherits(Class<?> type, Method method) {
+        return List.of(type.getMethods()).contains(method);
+    }
 }

@@ -30,6 +30,7 @@ enum BenchmarkSection {
     LOAD,
     BULK,
     IMPORTS,
+    REPLICATED,
     CLUSTER,
     READS,
     LOOKUPS,
@@ -95,6 +96,7 @@ enum BenchmarkSection {
             case LOAD -> new LoadAndReports(report, directory).run();
             case BULK -> new BulkStatements(settings, report, directory).run();
             case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();
+            case REPLICATED -> new ReplicatedSql(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();
             case READS -> new StrongReads(settings, report, directory.resolve("reads")).run();
             case LOOKUPS -> new ClusterLookups(settings, report).run(directory.resolve("lookups"));

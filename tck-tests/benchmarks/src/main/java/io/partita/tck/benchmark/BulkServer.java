@@ -8,15 +8,16 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 
-/** A durable server with a heap of 512 MB and edition 2, whose processor time shows when it has finished its work. */
-record BulkServer(ServingProcess process, int port) implements AutoCloseable {
+/** A durable server or cluster with edition 2, whose processor time shows when it has finished its work. */
+record BulkServer(List<ServingProcess> processes, int port) implements AutoCloseable {
     private static final Duration LOOK = Duration.ofMillis(500);
 
     /** A server is idle if it takes less than this part of one core. */
     private static final double IDLE = 0.06;
 
-    /** @param classPath of this build or of a release */
+    /** Starts a server of this build or of a release, with a heap of 512 MB. */
     static BulkServer start(Path directory, String classPath) throws Exception {
         int port = FreePorts.one();
         // The launcher gives these to a server on few cores.
@@ -24,14 +25,14 @@ record BulkServer(ServingProcess process, int port) implements AutoCloseable {
                 ? new String[0]
                 : new String[] {"-XX:FreqInlineSize=100", "-XX:InlineSmallCode=700"};
         return new BulkServer(
-                PgbenchRates.server(
+                List.of(PgbenchRates.server(
                                 Files.createDirectories(directory),
                                 port,
                                 "--pg-property=scanPolicy=allow",
                                 "--pg-property=edition=2")
                         .of(classPath)
                         .start(tuning)
-                        .awaitReady(),
+                        .awaitReady()),
                 port);
     }
 
@@ -40,7 +41,10 @@ record BulkServer(ServingProcess process, int port) implements AutoCloseable {
     }
 
     double cpuSeconds() {
-        return process.cpuTime().toMillis() / 1e3;
+        return processes.stream()
+                        .mapToLong(process -> process.cpuTime().toMillis())
+                        .sum()
+                / 1e3;
     }
 
     /** Waits until it is idle, and returns the processor seconds that it has taken until then. */
@@ -50,12 +54,12 @@ record BulkServer(ServingProcess process, int port) implements AutoCloseable {
         do {
             last = cpuSeconds();
             Thread.sleep(LOOK.toMillis());
-        } while (cpuSeconds() - last > IDLE * LOOK.toMillis() / 1e3);
+        } while (cpuSeconds() - last > processes.size() * IDLE * LOOK.toMillis() / 1e3);
         return last - first;
     }
 
     @Override
     public void close() {
-        process.close();
+        processes.forEach(ServingProcess::close);
     }
 }

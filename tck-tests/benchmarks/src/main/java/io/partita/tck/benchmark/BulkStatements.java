@@ -35,8 +35,7 @@ record BulkStatements(Settings settings, Report report, Path directory) {
         }
     }
 
-    private void compare(String title, int rows, boolean isInBlock, BulkServer server, Connection theirs)
-            throws Exception {
+    void compare(String title, int rows, boolean isInBlock, BulkServer server, Connection theirs) throws Exception {
         Path file = Orders.write(directory.resolve("orders.csv"), 0, rows);
         report.heading("statements on " + rows + " rows, " + title + "; in seconds");
         report.line(

@@ -92,6 +92,16 @@ final class ServerComparison {
         }
     }
 
+    /** Two databases that run already. */
+    static ServerComparison of(Settings settings, Report report, PostgreSqlServer peer, String url) {
+        return new ServerComparison(
+                settings,
+                report,
+                List.of(
+                        new Server("PostgreSQL", () -> peer.connect("")),
+                        new Server("Partita", () -> DriverManager.getConnection(url))));
+    }
+
     /** One database that runs already, for a section that only loads it here. */
     static ServerComparison of(Settings settings, Report report, String name, Callable<Connection> connecting) {
         return new ServerComparison(settings, report, List.of(new Server(name, connecting)));

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 
 /** Runs a script of {@code sysbench} against a server of PostgreSQL's protocol, which the variables of libpq name. */
 record Sysbench(Map<String, String> server, Path directory, List<String> options) {
@@ -17,6 +19,20 @@ record Sysbench(Map<String, String> server, Path directory, List<String> options
         return new Pace(
                 Double.parseDouble(output.replaceFirst("(?s).*transactions: +\\d+ +\\(([\\d.]+).*", "$1")),
                 Double.parseDouble(output.replaceFirst("(?s).*99th percentile: +([\\d.]+).*", "$1")));
+    }
+
+    /** The sum of their rates, and the worst of their percentiles. */
+    static Pace together(List<Sysbench> clients, String script, int seconds)
+            throws ExecutionException, InterruptedException {
+        List<FutureTask<Pace>> runs = clients.stream()
+                .map(client -> new FutureTask<>(() -> client.measure(script, seconds)))
+                .toList();
+        runs.forEach(run -> new Thread(run, "sysbench").start());
+        Pace all = new Pace(0, 0);
+        for (FutureTask<Pace> run : runs) {
+            all = new Pace(all.rate + run.get().rate, Math.max(all.slowMillis, run.get().slowMillis));
+        }
+        return all;
     }
 
     String run(String script, String... arguments) throws IOException, InterruptedException {

@@ -28,27 +28,31 @@ record SysbenchRates(Settings settings, Report report, Path directory) {
             ours.run(SCRIPTS.get(0), "prepare");
             theirs.run(SCRIPTS.get(0), "prepare");
             report.heading("sysbench, " + rows + " rows, 8 threads");
-            report.line(
-                    "  %-18s %12s %12s %6s %18s", "per second", "Partita", "PostgreSQL", "ratio", "their p99 in ms");
+            columns();
             for (String script : SCRIPTS) {
-                compare(script, ours, theirs);
+                ours.measure(script, WARM_UP_SECONDS);
+                compare(script, List.of(ours), theirs);
             }
         }
     }
 
-    private void compare(String script, Sysbench ours, Sysbench theirs) throws Exception {
-        ours.measure(script, WARM_UP_SECONDS);
+    void columns() {
+        report.line("  %-22s %12s %12s %6s %18s", "per second", "Partita", "PostgreSQL", "ratio", "their p99 in ms");
+    }
+
+    /** @param ours run at the same time */
+    void compare(String script, List<Sysbench> ours, Sysbench theirs) throws Exception {
         theirs.measure(script, ROUND_SECONDS);
         List<Sysbench.Pace> our = new ArrayList<>();
         List<Sysbench.Pace> their = new ArrayList<>();
         for (int round = 0; round < settings.rounds(); round++) {
-            our.add(ours.measure(script, ROUND_SECONDS));
+            our.add(Sysbench.together(ours, script, ROUND_SECONDS));
             their.add(theirs.measure(script, ROUND_SECONDS));
         }
         double rate = median(our, Sysbench.Pace::rate);
         double other = median(their, Sysbench.Pace::rate);
         report.line(
-                "  %-18s %,12.0f %,12.0f %6.2f %9.1f %8.1f",
+                "  %-22s %,12.0f %,12.0f %6.2f %9.1f %8.1f",
                 script,
                 rate,
                 other,

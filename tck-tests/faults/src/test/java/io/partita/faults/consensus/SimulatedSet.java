@@ -268,9 +268,11 @@ public final class SimulatedSet {
     }
 
     /** The site of the latest leader, or -1. */
-public int leader() { return latestLeader().map(Member::site).orElse(-1); }
+    public int leader() {
+        return latestLeader().map(Member::site).orElse(-1);
+    }
 
-/** The sites of those who have a vote. */
+    /** The sites of those who have a vote. */
     public List<Integer> voters() {
         return voters.stream().map(Member::site).sorted().toList();
     }

@@ -8,10 +8,12 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +26,7 @@ final class LockingTransfers implements AutoCloseable {
     private final Set<String> failures = ConcurrentHashMap.newKeySet();
     private final AtomicLong commits = new AtomicLong();
     private final List<CompletableFuture<Void>> clients = new ArrayList<>();
+    private final AtomicLong longestNanos = new AtomicLong();
     private volatile boolean isStopped;
 
     LockingTransfers(ProcessCluster cluster) throws SQLException {
@@ -31,6 +34,7 @@ final class LockingTransfers implements AutoCloseable {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE accounts (id INT PRIMARY KEY, balance INT)");
+            statement.execute("CREATE INDEX by_balance ON accounts (balance)");
             for (int id = 0; id < ACCOUNTS; id++) {
                 statement.execute("INSERT INTO accounts VALUES (" + id + ", 0)");
             }
@@ -49,11 +53,13 @@ final class LockingTransfers implements AutoCloseable {
                     Statement statement = connection.createStatement()) {
                 connection.setAutoCommit(false);
                 while (!isStopped) {
+                    long begun = System.nanoTime();
                     int from = random.nextInt(ACCOUNTS - 1);
                     add(statement, from, -1);
                     add(statement, random.nextInt(from + 1, ACCOUNTS), 1);
                     connection.commit();
                     commits.incrementAndGet();
+                    longestNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
                 }
             } catch (SQLException failure) {
                 failures.add(failure.getSQLState() + " " + failure.getMessage());
@@ -79,12 +85,43 @@ final class LockingTransfers implements AutoCloseable {
                 () -> assertThat(commits).as("commits beside %s", failures).hasValueGreaterThanOrEqualTo(enough));
     }
 
+    void place(String placement) throws SQLException {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement()) {
+            statement.execute("ALTER TABLE accounts SET (placement = '" + placement + "')");
+        }
+    }
+
+    /** The replica sets that have the accounts or their index. */
+    Set<Integer> replicaSets() throws SQLException {
+        Set<Integer> sets = new TreeSet<>();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SHOW PARTITIONS accounts")) {
+            while (rows.next()) {
+                sets.add(rows.getInt("replica_set"));
+            }
+        }
+        return sets;
+    }
+
+    Set<String> failures() {
+        return failures;
+    }
+
+    /** The longest transaction since the last call. */
+    Duration takeLongest() {
+        return Duration.ofNanos(longestNanos.getAndSet(0));
+    }
+
     /** Stops the clients, checks that no money was lost, and returns the SQLSTATEs and messages of their failures. */
     Set<String> finish() throws SQLException {
         close();
         try (Connection connection = DriverManager.getConnection(url + "&scanPolicy=allow");
                 Statement statement = connection.createStatement()) {
             assertThat(number(statement, "SELECT SUM(balance) FROM accounts")).isZero();
+            assertThat(number(statement, "SELECT COUNT(*) + SUM(balance) FROM accounts.by_balance"))
+                    .isEqualTo(ACCOUNTS);
         }
         return failures;
     }

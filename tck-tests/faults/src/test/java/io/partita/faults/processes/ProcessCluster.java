@@ -148,6 +148,11 @@ final class ProcessCluster implements AutoCloseable {
         return disk;
     }
 
+    /** Where the commands of an operator reach a process. */
+    String contact(int node) {
+        return "127.0.0.1:" + ports.get(node);
+    }
+
     /** The address for the driver of some processes in this order, and of no others. */
     String url(int... order) {
         return patientUrlOfOnly(order) + SHORT_LIMITS;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.faults.processes.Request.Outcome;
+import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ReleasedJar;
 import java.net.URL;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** All processes are stopped and started again, one after the other, and no client is told of a failure. */
 @Tag("cluster")
@@ -85,11 +88,16 @@ class RollingRestartTest {
         upgradeBesideTransactions(ReleasedJar.of("0.4.0"), true);
     }
 
-    @Test
+    /** Two holders of one lock would overwrite each other's balances. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("extended")
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void noLockTimesOut() throws Exception {
+    void noLockTimesOut(boolean isUpgrade) throws Exception {
         try (ProcessCluster cluster = new ProcessCluster(directory, 3)) {
+            if (isUpgrade) {
+                install(cluster, ReleasedJar.of("0.5.0"));
+            }
             cluster.start();
             try (LockingTransfers transfers = new LockingTransfers(cluster)) {
                 for (int node = 0; node < cluster.size(); node++) {
@@ -97,9 +105,13 @@ class RollingRestartTest {
                     cluster.node(node).stop();
                     cluster.node(node).awaitEnd();
                     transfers.awaitCommits(TRANSACTIONS);
+                    cluster.node(node).install(System.getProperty("java.class.path"));
                     cluster.node(node).start();
                     cluster.awaitReady(node);
                 }
+                // Only a cluster whose locks lie with their rows takes the option.
+                Eventually.holds(
+                        () -> assertThatCode(() -> transfers.place("colocated")).doesNotThrowAnyException());
                 transfers.awaitCommits(TRANSACTIONS);
                 assertThat(transfers.finish()).noneMatch(failure -> failure.startsWith("55P03"));
             }

@@ -29,6 +29,7 @@ final class TestUsers {
         StringWriter output = new StringWriter();
         int code = new CommandLine(new PartitaCommand())
                 .setOut(new PrintWriter(output))
+                .setErr(new PrintWriter(output))
                 .execute(Stream.concat(Stream.of(arguments), Stream.of("--credentials=" + credentials))
                         .toArray(String[]::new));
         assertThat(code).as(output.toString()).isZero();

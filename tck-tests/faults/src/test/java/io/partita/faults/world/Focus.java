@@ -20,7 +20,7 @@ enum Focus {
     /** Tables with point-in-time recovery, which are restored while their partitions split and move. */
     BACKUPS,
     /** SQL tables that leave their replica set and gather again, beside transactions, index reads and locks. */
-COLOCATION,
-/** A node that can be spared, and an operator who removes it. */
+    COLOCATION,
+    /** A node that can be spared, and an operator who removes it. */
     REMOVAL
 }

@@ -1,6 +1,5 @@
 package io.partita.faults.world;
 
-import io.partita.faults.defect.EarlyEntries;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.partita.faults.defect.BlindAlter;
@@ -13,6 +12,7 @@ import io.partita.faults.defect.EarlyAcknowledgement;
 import io.partita.faults.defect.EarlyClosing;
 import io.partita.faults.defect.EarlyConditions;
 import io.partita.faults.defect.EarlyDeparture;
+import io.partita.faults.defect.EarlyEntries;
 import io.partita.faults.defect.EndlessTenure;
 import io.partita.faults.defect.ForgottenInMove;
 import io.partita.faults.defect.ForgottenJournal;
@@ -56,7 +56,7 @@ final class PlantedDefectsTest {
                 planted(new ForgottenInMove(), 3, Focus.PARTITIONS, WRONG_HISTORY + "|" + WRONG_INDEX),
                 planted(new ForgottenRequests(), 2, Focus.NONE, "Replicas of set|" + WRONG_INDEX),
                 planted(new EarlyEntries(), 1, Focus.COLOCATION, WRONG_INDEX),
-planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
+                planted(new Reordering(), 6, Focus.NONE, WRONG_INDEX),
                 planted(new BlindRecovery(), 651, Focus.TRANSACTIONS, NOT_SERIALIZABLE),
                 planted(new EarlyClosing(), 124, Focus.TIMES, NOT_SERIALIZABLE),
                 planted(new TimelessMove(), 456, Focus.TIMES, "commit time goes back"),

@@ -34,7 +34,7 @@ final class Site {
     private @Nullable NodeProcess node;
     private @Nullable ItemStore store;
     private boolean removed;
-private double processorLoad;
+    private double processorLoad;
 
     Site(int number, WorldCluster cluster, SimulatedSets sets) {
         this.number = number;
@@ -93,7 +93,8 @@ private double processorLoad;
                 new NodeClock(() -> date.plusNanos(scheduler.nanoTime()), scheduler::nanoTime),
                 new VirtualThreads(scheduler, activities),
                 storage,
-                new Randomness(scheduler.random(), scheduler.random()::nextInt), () -> processorLoad);
+                new Randomness(scheduler.random(), scheduler.random()::nextInt),
+                () -> processorLoad);
     }
 
     private void refused(StoreException why) {
@@ -146,9 +147,11 @@ private double processorLoad;
     }
 
     /** What the node measures of its processors from now on. */
-void beBusy(double share) { processorLoad = share; }
+    void beBusy(double share) {
+        processorLoad = share;
+    }
 
-/** Sets the date forward or back. */
+    /** Sets the date forward or back. */
     void jump(Duration time) {
         scheduler.note("jump of a clock", time.toString());
         date = date.plus(time);

@@ -1,11 +1,10 @@
 package io.partita.faults.world;
 
-import io.partita.engine.api.table.TableDefinition;
-import java.util.function.IntConsumer;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.lock.LockRequest;
+import io.partita.engine.api.table.TableDefinition;
 import io.partita.faults.defect.Defect;
 import io.partita.faults.history.ListHistory;
 import io.partita.faults.history.SchemaHistory;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster with its clients and faults, which all follow from a seed: it lives for some seconds, and is then looked at. */
@@ -107,7 +107,10 @@ public final class World {
 
     private void live() {
         boolean hasLocks = focus == Focus.LOCKS || focus == Focus.COLOCATION;
-create(isOrdered ? Schema.ordered() : Schema.definition()); if (hasLocks) { create(LockingClient.TABLE); }
+        create(isOrdered ? Schema.ordered() : Schema.definition());
+        if (hasLocks) {
+            create(LockingClient.TABLE);
+        }
         StreamClient reader = focus == Focus.STREAMS ? beginStream() : null;
         BackupClient backups = focus == Focus.BACKUPS ? new BackupClient(cluster) : null;
         if (backups != null) {
@@ -115,7 +118,13 @@ create(isOrdered ? Schema.ordered() : Schema.definition()); if (hasLocks) { crea
         }
         Faults faults = new Faults(cluster);
         scheduler.start(new Group("faults"), "faults", faults::happen);
-        if (focus == Focus.COLOCATION) { faults.leaveRests(LockRequest.GRACE.multipliedBy(2)); useBesideMoves(); } else { use(backups); } if (focus == Focus.LOCKS) {
+        if (focus == Focus.COLOCATION) {
+            faults.leaveRests(LockRequest.GRACE.multipliedBy(2));
+            useBesideMoves();
+        } else {
+            use(backups);
+        }
+        if (focus == Focus.LOCKS) {
             // A new leader grants no lock in its grace period, so some leaders have to last longer.
             faults.leaveRests(LockRequest.GRACE.multipliedBy(2));
             useLocks();
@@ -152,25 +161,35 @@ create(isOrdered ? Schema.ordered() : Schema.definition()); if (hasLocks) { crea
         agreement.checkReplicas();
     }
 
-    private void create(TableDefinition table) { untilDone(store -> store.createTable(focus == Focus.COLOCATION ? TableMover.ofSql(table) : table)); }
+    private void create(TableDefinition table) {
+        untilDone(store -> store.createTable(focus == Focus.COLOCATION ? TableMover.ofSql(table) : table));
+    }
 
-/** Clients work for as long as the tables are on their way. */
-private void useBesideMoves() {
-Group group = new Group("clients");
-CompletableFuture<Boolean> moved = start(group, "mover", () -> new TableMover(cluster, Schema.TABLE).use(2));
-scheduler.start(group, "mover of the locked rows", () -> new TableMover(cluster, LockingClient.TABLE.name()).use(2));
-List<CompletableFuture<Boolean>> done = new ArrayList<>(List.of(moved, start(group, "locks", this::useLocks)));
-for (int i = 0; i < 2; i++) {
-for (IntConsumer client : List.<IntConsumer>of(new RandomClient(cluster, histories, PARTITION_KEYS)::use, new TransactionClient(cluster, listHistory, commitTimes)::use)) {
-done.add(start(group, "client " + done.size(), () -> { for (int bursts = 0; bursts < ATTEMPTS && !moved.isDone(); bursts++) { client.accept(3); scheduler.pause(scheduler.about(PAUSE.multipliedBy(3))); } }));
-}
-}
-scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(random.nextInt(4)));
-scheduler.start(group, "map maker", () -> new MapMaker(cluster, Schema.TABLE).use(random.nextInt(8)));
-awaitClients(group, done);
-}
+    /** Clients work for as long as the tables are on their way. */
+    private void useBesideMoves() {
+        Group group = new Group("clients");
+        CompletableFuture<Boolean> moved = start(group, "mover", () -> new TableMover(cluster, Schema.TABLE).use(2));
+        scheduler.start(
+                group, "mover of the locked rows", () -> new TableMover(cluster, LockingClient.TABLE.name()).use(2));
+        List<CompletableFuture<Boolean>> done = new ArrayList<>(List.of(moved, start(group, "locks", this::useLocks)));
+        for (int i = 0; i < 2; i++) {
+            for (IntConsumer client : List.<IntConsumer>of(
+                    new RandomClient(cluster, histories, PARTITION_KEYS)::use,
+                    new TransactionClient(cluster, listHistory, commitTimes)::use)) {
+                done.add(start(group, "client " + done.size(), () -> {
+                    for (int bursts = 0; bursts < ATTEMPTS && !moved.isDone(); bursts++) {
+                        client.accept(3);
+                        scheduler.pause(scheduler.about(PAUSE.multipliedBy(3)));
+                    }
+                }));
+            }
+        }
+        scheduler.start(group, "index maker", () -> new IndexMaker(cluster).use(random.nextInt(4)));
+        scheduler.start(group, "map maker", () -> new MapMaker(cluster, Schema.TABLE).use(random.nextInt(8)));
+        awaitClients(group, done);
+    }
 
-private StreamClient beginStream() {
+    private StreamClient beginStream() {
         untilDone(StreamClient::switchOn);
         StreamClient reader = new StreamClient(cluster, defect);
         scheduler.start(reader.activities(), "stream reader", reader::follow);

@@ -63,10 +63,12 @@ final class WorldCluster {
         }
     }
 
-    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) { this(scheduler, defect, size, size, options); }
+    WorldCluster(Scheduler scheduler, Defect defect, int size, NodeOptions options) {
+        this(scheduler, defect, size, size, options);
+    }
 
-/** @param started how many of the sites start by themselves */
-WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOptions options) {
+    /** @param started how many of the sites start by themselves */
+    WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOptions options) {
         Random random = scheduler.random();
         this.network = new Network(scheduler, size);
         this.sets = new SimulatedSets(network, defect);
@@ -77,7 +79,9 @@ WorldCluster(Scheduler scheduler, Defect defect, int size, int started, NodeOpti
             Site site = new Site(number, this, sets);
             sites.add(site);
             boolean joinsLater = number >= FEWEST_SITES && hasFewPartitions() && random.nextInt(3) == 0;
-            if (number < started) { scheduler.after(Duration.ofMillis(joinsLater ? random.nextInt(8_000) : 0), "first start", site::start); }
+            if (number < started) {
+                scheduler.after(Duration.ofMillis(joinsLater ? random.nextInt(8_000) : 0), "first start", site::start);
+            }
         }
     }
 

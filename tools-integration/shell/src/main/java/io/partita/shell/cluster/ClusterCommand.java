@@ -1,15 +1,15 @@
 package io.partita.shell.cluster;
 
-import io.partita.shell.users.CredentialsOptions;
-import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.api.error.ControlCharacters;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.cluster.operations.ClusterConsole;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.Task;
+import io.partita.engine.server.identity.IdentityException;
 import io.partita.shell.options.CommandGroup;
 import io.partita.shell.options.OutputOptions;
+import io.partita.shell.users.CredentialsOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -181,16 +181,24 @@ public final class ClusterCommand extends CommandGroup {
         });
     }
 
-    @Command(name = "keep-users", mixinStandardHelpOptions = true, description = {"Lets the cluster keep the users and policies of a directory, in place of the files of its nodes.", "From then on, partita user and partita policy change them for all nodes."})
-int keepUsers(@Mixin CredentialsOptions credentials, @Mixin ClusterContactOptions contact) {
-return with(contact, console -> {
-say(credentials.in(console).takeOver(contact.contact()) ? "The cluster keeps these users and policies now. Change them from any node."
-: "The cluster keeps its users and policies already. Commands on this directory change those from now on.");
-return ExitCode.OK;
-});
-}
+    @Command(
+            name = "keep-users",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Lets the cluster keep the users and policies of a directory, in place of the files of its nodes.",
+                "From then on, partita user and partita policy change them for all nodes."
+            })
+    int keepUsers(@Mixin CredentialsOptions credentials, @Mixin ClusterContactOptions contact) {
+        return with(contact, console -> {
+            say(
+                    credentials.in(console).takeOver(contact.contact())
+                            ? "The cluster keeps these users and policies now. Change them from any node."
+                            : "The cluster keeps its users and policies already. Commands on this directory change those from now on.");
+            return ExitCode.OK;
+        });
+    }
 
-private void say(String line) {
+    private void say(String line) {
         PrintWriter output = specification().commandLine().getOut();
         output.println(line);
         output.flush();

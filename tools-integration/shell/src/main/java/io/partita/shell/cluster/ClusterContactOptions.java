@@ -1,22 +1,10 @@
 package io.partita.shell.cluster;
 
-import io.partita.shell.options.ClusterContact;
 import io.partita.engine.api.network.HostAndPort;
-import io.partita.engine.cluster.operations.ClusterConsole;
-import io.partita.engine.messaging.MessagingOptions;
-import io.partita.engine.messaging.MutualTls;
-import io.partita.engine.messaging.certificate.ClusterCertificates;
 import io.partita.shell.options.AddressOption;
 import io.partita.shell.options.ClusterCertificateOptions;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.HexFormat;
+import io.partita.shell.options.ClusterContact;
 import java.util.List;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -58,5 +46,4 @@ final class ClusterContactOptions {
         }
         return new ClusterContact(contacts, cluster, certificates.certificates());
     }
-
 }

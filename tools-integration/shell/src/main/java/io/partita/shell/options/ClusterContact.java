@@ -1,67 +1,84 @@
 package io.partita.shell.options;
 
-import java.util.Properties;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
-import java.io.Reader;
-import io.partita.engine.messaging.certificate.ClusterCertificates;
-import java.nio.file.Files;
-import java.time.Instant;
-import java.util.stream.Collectors;
-import java.io.IOException;
-import java.security.SecureRandom;
-import io.partita.engine.messaging.MessagingOptions;
-import java.util.function.Function;
 import io.partita.engine.api.network.HostAndPort;
-import java.util.stream.Stream;
-import java.io.StringWriter;
-import java.util.HexFormat;
 import io.partita.engine.cluster.operations.ClusterConsole;
+import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.messaging.MutualTls;
-import java.util.logging.Logger;
-import java.util.logging.Level;
+import io.partita.engine.messaging.certificate.ClusterCertificates;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** How a command reaches a cluster. A folder of credentials keeps it as a file of properties. */
-public record ClusterContact(List<HostAndPort> nodes, String cluster, @Nullable ClusterCertificates certificates) {
+public record ClusterContact(
+        List<HostAndPort> nodes, String cluster, @Nullable ClusterCertificates certificates) {
     private static final int PASSWORD_BYTES = 24;
 
     /** What goes wrong with a connection is said by the command, once. Kept here, because loggers are not kept by anybody else. */
     private static final Logger CONNECTIONS = Logger.getLogger(MessagingOptions.class.getPackageName());
 
+    public static ClusterContact read(Path file) throws IOException {
+        try (Reader text = Files.newBufferedReader(file)) {
+            Properties values = new Properties();
+            values.load(text);
+            Function<String, Path> paths = name -> Path.of(values.getProperty("cluster-" + name, ""));
+            return new ClusterContact(
+                    Stream.of(values.getProperty("at", "").split(",", -1))
+                            .map(String::strip)
+                            .map(HostAndPort::parse)
+                            .toList(),
+                    values.getProperty("cluster", "partita").strip(),
+                    values.containsKey("cluster-key")
+                            ? new ClusterCertificates(
+                                    paths.apply("certificate"), paths.apply("key"), paths.apply("authority"))
+                            : null);
+        } catch (IllegalArgumentException malformed) {
+            throw new IOException(
+                    file + " names no cluster: " + malformed.getMessage()
+                            + "; write it anew with partita cluster keep-users",
+                    malformed);
+        }
+    }
 
-public static ClusterContact read(Path file) throws IOException {
-try (Reader text = Files.newBufferedReader(file)) {
-Properties values = new Properties();
-values.load(text);
-Function<String, Path> paths = name -> Path.of(values.getProperty("cluster-" + name, ""));
-return new ClusterContact(Stream.of(values.getProperty("at", "").split(",", -1)).map(String::strip).map(HostAndPort::parse).toList(), values.getProperty("cluster", "partita").strip(),
-values.containsKey("cluster-key") ? new ClusterCertificates(paths.apply("certificate"), paths.apply("key"), paths.apply("authority")) : null);
-} catch (IllegalArgumentException malformed) {
-throw new IOException(file + " names no cluster: " + malformed.getMessage() + "; write it anew with partita cluster keep-users", malformed);
-}
-}
+    public String text() throws IOException {
+        Properties values = new Properties();
+        values.setProperty("at", nodes.stream().map(HostAndPort::toString).collect(Collectors.joining(",")));
+        values.setProperty("cluster", cluster);
+        if (certificates != null) {
+            values.setProperty(
+                    "cluster-certificate",
+                    certificates.certificate().toAbsolutePath().toString());
+            values.setProperty(
+                    "cluster-key", certificates.key().toAbsolutePath().toString());
+            values.setProperty(
+                    "cluster-authority",
+                    certificates.authority().toAbsolutePath().toString());
+        }
+        StringWriter text = new StringWriter();
+        values.store(text, " The commands partita user and partita policy change the credentials in this cluster.");
+        return text.toString();
+    }
 
-public String text() throws IOException {
-Properties values = new Properties();
-values.setProperty("at", nodes.stream().map(HostAndPort::toString).collect(Collectors.joining(",")));
-values.setProperty("cluster", cluster);
-if (certificates != null) {
-values.setProperty("cluster-certificate", certificates.certificate().toAbsolutePath().toString());
-values.setProperty("cluster-key", certificates.key().toAbsolutePath().toString());
-values.setProperty("cluster-authority", certificates.authority().toAbsolutePath().toString());
-}
-StringWriter text = new StringWriter();
-values.store(text, " The commands partita user and partita policy change the credentials in this cluster.");
-return text.toString();
-}
-
-/** @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
-public ClusterConsole connect() throws IOException {
-CONNECTIONS.setLevel(Level.OFF);
-MessagingOptions options = MessagingOptions.of(cluster);
-return ClusterConsole.of(nodes, certificates == null ? options : options.withTls(load(certificates)), System::nanoTime);
-}
+    /** @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
+    public ClusterConsole connect() throws IOException {
+        CONNECTIONS.setLevel(Level.OFF);
+        MessagingOptions options = MessagingOptions.of(cluster);
+        return ClusterConsole.of(
+                nodes, certificates == null ? options : options.withTls(load(certificates)), System::nanoTime);
+    }
 
     /** The key lies in a file of this user for a moment. */
     private static MutualTls load(ClusterCertificates certificates) throws IOException {

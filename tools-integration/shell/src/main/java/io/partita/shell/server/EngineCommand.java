@@ -1,9 +1,8 @@
 package io.partita.shell.server;
 
-import io.partita.engine.api.StoreLocation;
-import io.partita.shell.options.BytesOption;
 import io.partita.engine.api.DatabaseSettings;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.StoreLocation;
 import io.partita.engine.api.objects.Buckets;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;
@@ -20,6 +19,7 @@ import io.partita.engine.server.protocol.Authentication;
 import io.partita.engine.server.table.TableStates.Delays;
 import io.partita.pgwire.PostgresqlListener;
 import io.partita.session.registry.SessionRegistry;
+import io.partita.shell.options.BytesOption;
 import io.partita.shell.options.CreationNotice;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,8 +71,13 @@ abstract class EngineCommand extends ServingCommand {
             description = "The most SQL sessions at a time; 0 allows none. Default: ${DEFAULT-VALUE}")
     private int maxSessions;
 
-@Option(names = "--storage-cache", paramLabel = "SIZE", converter = BytesOption.class, description = "The memory for cached blocks, rows and ranges, such as 4GB. Default: 96 to 416 MB, by the size of the heap.")
-private @Nullable Long storageCache;
+    @Option(
+            names = "--storage-cache",
+            paramLabel = "SIZE",
+            converter = BytesOption.class,
+            description =
+                    "The memory for cached blocks, rows and ranges, such as 4GB. Default: 96 to 416 MB, by the size of the heap.")
+    private @Nullable Long storageCache;
 
     @Mixin
     private SessionFlags sessions = new SessionFlags();
@@ -89,9 +94,11 @@ private @Nullable Long storageCache;
     private Buckets buckets = Buckets.NONE;
 
     /** The size of all caches together, or 0 for the usual sizes. */
-final long cacheBytes() { return storageCache == null ? 0 : storageCache; }
+    final long cacheBytes() {
+        return storageCache == null ? 0 : storageCache;
+    }
 
-/** Opens the engine, which the caller closes. */
+    /** Opens the engine, which the caller closes. */
     abstract BackedUpStore openEngine(ArchiveOptions archive, CapacityOptions capacity);
 
     @Override
@@ -101,7 +108,12 @@ final long cacheBytes() { return storageCache == null ? 0 : storageCache; }
             throw wrongUsage("--billing-switches takes 1 to 100, and needs --throttle");
         } else if (sessions.fault() != null) {
             throw wrongUsage(String.valueOf(sessions.fault()));
-        } else if (storageCache != null && (data() == null || storageCache < StoreLocation.Directory.LEAST_CACHE_BYTES || storageCache > StoreLocation.Directory.MOST_CACHE_BYTES)) { throw wrongUsage("--storage-cache takes 16MB to 1TB, and needs --data"); } else if (maxSessions < 0) {
+        } else if (storageCache != null
+                && (data() == null
+                        || storageCache < StoreLocation.Directory.LEAST_CACHE_BYTES
+                        || storageCache > StoreLocation.Directory.MOST_CACHE_BYTES)) {
+            throw wrongUsage("--storage-cache takes 16MB to 1TB, and needs --data");
+        } else if (maxSessions < 0) {
             throw wrongUsage("--max-sessions takes a number from 0");
         } else if (archive.fault() != null) {
             throw wrongUsage(String.valueOf(archive.fault()));

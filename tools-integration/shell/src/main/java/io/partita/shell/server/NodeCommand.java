@@ -1,9 +1,5 @@
 package io.partita.shell.server;
 
-import io.partita.engine.server.identity.CredentialsFile;
-import io.partita.shell.options.ClusterContact;
-import java.util.stream.Stream;
-import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.metrics.NodeMetrics;
@@ -20,10 +16,13 @@ import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
+import io.partita.engine.server.identity.CredentialsFile;
+import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.protocol.RouterAddress;
 import io.partita.shell.options.AddressOption;
 import io.partita.shell.options.BytesOption;
 import io.partita.shell.options.ClusterCertificateOptions;
+import io.partita.shell.options.ClusterContact;
 import io.partita.shell.options.RoleOption;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -230,11 +230,17 @@ public final class NodeCommand extends EngineCommand {
                     + " larger value makes leases shorter. Default: ${DEFAULT-VALUE}")
     private int clockDrift;
 
-    @Option(names = "--credentials-lease", paramLabel = "DURATION", converter = DurationConverter.class, defaultValue = "PT1M", description = "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata set. Default: ${DEFAULT-VALUE}")
-private Duration credentialsLease = Duration.ZERO;
+    @Option(
+            names = "--credentials-lease",
+            paramLabel = "DURATION",
+            converter = DurationConverter.class,
+            defaultValue = "PT1M",
+            description =
+                    "If the cluster keeps the users: how long this node trusts its copy without reaching the metadata set. Default: ${DEFAULT-VALUE}")
+    private Duration credentialsLease = Duration.ZERO;
 
-private volatile @Nullable NodeUsers nodeUsers;
-private volatile @Nullable NodeProcess process;
+    private volatile @Nullable NodeUsers nodeUsers;
+    private volatile @Nullable NodeProcess process;
 
     @Mixin
     private ClusterCertificateOptions certificates = new ClusterCertificateOptions();
@@ -266,7 +272,9 @@ private volatile @Nullable NodeProcess process;
             throw wrongUsage("--split-size must be at least 1MB");
         } else if (splitLoad < 0) {
             throw wrongUsage("--split-load must be a number of write units, or 0 for never");
-        } else if (credentialsLease.toSeconds() < 5 || credentialsLease.compareTo(Duration.ofDays(1)) > 0) { throw wrongUsage("--credentials-lease must be from PT5S to PT24H"); } else if (moveRate < 1) {
+        } else if (credentialsLease.toSeconds() < 5 || credentialsLease.compareTo(Duration.ofDays(1)) > 0) {
+            throw wrongUsage("--credentials-lease must be from PT5S to PT24H");
+        } else if (moveRate < 1) {
             throw wrongUsage("--move-rate must be at least 1 MB a second");
         } else if (scrubEvery.compareTo(LEAST_SCRUB) < 0) {
             throw wrongUsage("--scrub-every must be at least PT1M");
@@ -311,7 +319,8 @@ private volatile @Nullable NodeProcess process;
                 .withConsensus(ConsensusOptions.DEFAULT.withLeaseReads(leases))
                 .withNetwork(network)
                 .withPart(new Part(roles, replaceAfter, splits(), scrubEvery, clients()))
-                .withPartitionsPerTable(partitions).withCaches(cacheBytes())
+                .withPartitionsPerTable(partitions)
+                .withCaches(cacheBytes())
                 .withArchive(archive)
                 .withCapacity(capacity);
         NodeProcess started = NodeProcess.start(identity(), data, join, options);
@@ -356,17 +365,29 @@ private volatile @Nullable NodeProcess process;
     @Nullable
     String obstacle() {
         NodeProcess started = process;
-        String obstacle = started == null ? "the node is starting" : started.obstacle(); return obstacle == null ? doubtOfUsers() : obstacle; }
+        String obstacle = started == null ? "the node is starting" : started.obstacle();
+        return obstacle == null ? doubtOfUsers() : obstacle;
+    }
 
-@Override
-Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) {
-List<HostAndPort> nodes = Stream.concat(Stream.of(identity().address()), join.stream()).distinct().toList();
-nodeUsers = new NodeUsers(Objects.requireNonNull(process), folder, identities, new ClusterContact(nodes, cluster, certificates.certificates()), credentialsLease);
-return nodeUsers;
-}
+    @Override
+    Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) {
+        List<HostAndPort> nodes = Stream.concat(Stream.of(identity().address()), join.stream())
+                .distinct()
+                .toList();
+        nodeUsers = new NodeUsers(
+                Objects.requireNonNull(process),
+                folder,
+                identities,
+                new ClusterContact(nodes, cluster, certificates.certificates()),
+                credentialsLease);
+        return nodeUsers;
+    }
 
-@Override
-@Nullable String doubtOfUsers() { return nodeUsers == null ? null : nodeUsers.doubt(); }
+    @Override
+    @Nullable
+    String doubtOfUsers() {
+        return nodeUsers == null ? null : nodeUsers.doubt();
+    }
 
     @Override
     Path data() {

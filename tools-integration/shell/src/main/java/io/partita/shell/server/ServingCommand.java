@@ -1,6 +1,5 @@
 package io.partita.shell.server;
 
-import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.background.BackgroundLoop;
 import io.partita.engine.api.error.ControlCharacters;
@@ -12,6 +11,7 @@ import io.partita.engine.server.access.CredentialsRefresh;
 import io.partita.engine.server.access.SignedAuthentication;
 import io.partita.engine.server.http.HttpLimits;
 import io.partita.engine.server.http.HttpListener;
+import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.identity.LiveIdentities;
 import io.partita.engine.server.metrics.RequestMetrics;
@@ -347,13 +347,19 @@ abstract class ServingCommand implements Callable<Integer> {
     }
 
     /** What keeps the users current if it runs every second. */
-Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) { return new CredentialsRefresh(identities); }
+    Runnable refreshOf(CredentialsFile folder, LiveIdentities identities) {
+        return new CredentialsRefresh(identities);
+    }
 
-/** Why the users may be out of date, or null. */
-@Nullable String doubtOfUsers() { return null; }
+    /** Why the users may be out of date, or null. */
+    @Nullable
+    String doubtOfUsers() {
+        return null;
+    }
 
-private Authentication signed(FirstUser firstUser) throws IOException {
-        CredentialsFile folder = users.file(data()); LiveIdentities identities = firstUser.open(folder, new PolicyScope(region, account));
+    private Authentication signed(FirstUser firstUser) throws IOException {
+        CredentialsFile folder = users.file(data());
+        LiveIdentities identities = firstUser.open(folder, new PolicyScope(region, account));
         ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(task -> {
             Thread thread = new Thread(task, "partita-users");
             thread.setDaemon(true);

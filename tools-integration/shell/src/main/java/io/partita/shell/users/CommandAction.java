@@ -1,7 +1,7 @@
 package io.partita.shell.users;
 
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.ControlCharacters;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.policy.PolicyException;
 import java.io.IOException;
@@ -23,7 +23,9 @@ interface CommandAction {
             return ExitCode.OK;
         } catch (IdentityException | PolicyException refused) {
             return failed(specification, String.valueOf(refused.getMessage()));
-        } catch (StoreException ofCluster) { return failed(specification, "the cluster keeps these credentials: " + ofCluster.getMessage()); } catch (NoSuchFileException missing) {
+        } catch (StoreException ofCluster) {
+            return failed(specification, "the cluster keeps these credentials: " + ofCluster.getMessage());
+        } catch (NoSuchFileException missing) {
             return failed(specification, "there is no file " + missing.getMessage());
         } catch (AccessDeniedException denied) {
             return failed(specification, "permission denied: " + denied.getMessage());

@@ -1,10 +1,10 @@
 package io.partita.shell.users;
 
 import io.partita.engine.cluster.operations.ClusterConsole;
-import io.partita.shell.options.ClusterContact;
 import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.server.identity.Identities;
 import io.partita.jdbc.error.Printable;
+import io.partita.shell.options.ClusterContact;
 import io.partita.shell.options.KeyOption;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,23 +50,33 @@ public final class CredentialsOptions {
         return CredentialsFile.in(folder(), key.source(), new SecureRandom());
     }
 
-    public ClusterUsers in(ClusterConsole console) { return new ClusterUsers(file(), console, this::report); }
+    public ClusterUsers in(ClusterConsole console) {
+        return new ClusterUsers(file(), console, this::report);
+    }
 
-private void report(String text) {
-PrintWriter errors = command.commandLine().getErr();
-errors.println(Printable.line(text));
-errors.flush();
-}
+    private void report(String text) {
+        PrintWriter errors = command.commandLine().getErr();
+        errors.println(Printable.line(text));
+        errors.flush();
+    }
 
-Identities read() throws IOException {
-if (!Files.exists(file().cluster())) { return file().read(); }
-try (ClusterConsole console = ClusterContact.read(file().cluster()).connect()) { return in(console).read(); }
-}
+    Identities read() throws IOException {
+        if (!Files.exists(file().cluster())) {
+            return file().read();
+        }
+        try (ClusterConsole console = ClusterContact.read(file().cluster()).connect()) {
+            return in(console).read();
+        }
+    }
 
-/** Changes the credentials, and reports it if that creates them. */
+    /** Changes the credentials, and reports it if that creates them. */
     Identities change(UnaryOperator<Identities> change) throws IOException {
         CredentialsFile file = file();
-        if (Files.exists(file.cluster())) { try (ClusterConsole console = ClusterContact.read(file.cluster()).connect()) { return in(console).change(change); } } else if (file.exists()) {
+        if (Files.exists(file.cluster())) {
+            try (ClusterConsole console = ClusterContact.read(file.cluster()).connect()) {
+                return in(console).change(change);
+            }
+        } else if (file.exists()) {
             return file.change(change);
         }
         Path named =

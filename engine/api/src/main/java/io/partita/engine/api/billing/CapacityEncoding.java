@@ -207,7 +207,11 @@ public final class CapacityEncoding {
                                         "set",
                                         AttributeValue.of(use.replicaSet()),
                                         "units",
-                                        number(use.unitsPerSecond()), "placement", AttributeValue.of(use.placement()), "reason", AttributeValue.of(use.reason()))))));
+                                        number(use.unitsPerSecond()),
+                                        "placement",
+                                        AttributeValue.of(use.placement()),
+                                        "reason",
+                                        AttributeValue.of(use.reason()))))));
     }
 
     public static List<PartitionUse> partitions(StoredMap document) {
@@ -218,7 +222,9 @@ public final class CapacityEncoding {
                         each.number("first"),
                         each.number("last"),
                         Math.toIntExact(each.number("set")),
-                        each.fraction("units"), each.has("placement") ? each.text("placement") : "", each.has("reason") ? each.text("reason") : ""))
+                        each.fraction("units"),
+                        each.has("placement") ? each.text("placement") : "",
+                        each.has("reason") ? each.text("reason") : ""))
                 .toList();
     }
 

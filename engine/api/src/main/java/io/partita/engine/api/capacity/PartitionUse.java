@@ -9,6 +9,17 @@ package io.partita.engine.api.capacity;
  * @param reason for that, in words
  */
 public record PartitionUse(
-        Dimension dimension, int partition, long firstHash, long lastHash, int replicaSet, double unitsPerSecond, String placement, String reason) {
+        Dimension dimension,
+        int partition,
+        long firstHash,
+        long lastHash,
+        int replicaSet,
+        double unitsPerSecond,
+        String placement,
+        String reason) {
 
-public PartitionUse(Dimension dimension, int partition, long firstHash, long lastHash, int replicaSet, double unitsPerSecond) { this(dimension, partition, firstHash, lastHash, replicaSet, unitsPerSecond, "", ""); } }
+    public PartitionUse(
+            Dimension dimension, int partition, long firstHash, long lastHash, int replicaSet, double unitsPerSecond) {
+        this(dimension, partition, firstHash, lastHash, replicaSet, unitsPerSecond, "", "");
+    }
+}

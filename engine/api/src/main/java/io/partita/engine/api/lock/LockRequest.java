@@ -49,8 +49,8 @@ public record LockRequest(Step step, String owner, List<Lock> locks, List<Intege
         /** Asks a replica set which owners wait for which. Only nodes may ask. */
         WAITS,
 
-/** Gives a replica set the locks of rows that are moving to it. Only nodes may ask. */
-INHERIT;
+        /** Gives a replica set the locks of rows that are moving to it. Only nodes may ask. */
+        INHERIT;
 
         public boolean queues() {
             return this == AWAIT || this == POLL || this == INSIST;

@@ -32,8 +32,11 @@ public record RequestToken(String text, String variant) {
         return text.length() == MAX_LENGTH && text.startsWith(UNIQUE_PREFIX);
     }
 
-/** Returns a token that lives in the home of a database, for a random text. One that is unique stays, because its maker may settle it. */
-public static String near(DatabaseHome home, String random) {
-return home.position() < 0 || new RequestToken(random).isUnique() ? random : home.steer(unique(UUID.nameUUIDFromBytes(random.getBytes(StandardCharsets.UTF_8))).text());
-}
+    /** Returns a token that lives in the home of a database, for a random text. One that is unique stays, because its maker may settle it. */
+    public static String near(DatabaseHome home, String random) {
+        return home.position() < 0 || new RequestToken(random).isUnique()
+                ? random
+                : home.steer(unique(UUID.nameUUIDFromBytes(random.getBytes(StandardCharsets.UTF_8)))
+                        .text());
+    }
 }

@@ -52,12 +52,12 @@ public record Databases(ItemStore root, String current) {
     }
 
     /** The name of the database that a stored table belongs to. */
-public static String ofTable(String stored) {
-Matcher parts = stored.contains(START) ? PREFIX.matcher(stored) : null;
-return parts != null && parts.lookingAt() ? parts.group(2) : DEFAULT;
-}
+    public static String ofTable(String stored) {
+        Matcher parts = stored.contains(START) ? PREFIX.matcher(stored) : null;
+        return parts != null && parts.lookingAt() ? parts.group(2) : DEFAULT;
+    }
 
-public static String prefixOf(String name) {
+    public static String prefixOf(String name) {
         return DEFAULT_NAMES.contains(name) ? "" : START + name + ".";
     }
 

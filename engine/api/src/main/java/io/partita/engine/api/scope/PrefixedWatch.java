@@ -1,7 +1,7 @@
 package io.partita.engine.api.scope;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.TableDefinition;
 import java.util.List;
 
@@ -47,6 +47,8 @@ record PrefixedWatch(CatalogWatch watch, TablePrefix prefix) implements CatalogW
         watch.publish();
     }
 
-@Override
-public DatabaseHome homeOf(String table) { return watch.homeOf(prefix.text() + table); }
+    @Override
+    public DatabaseHome homeOf(String table) {
+        return watch.homeOf(prefix.text() + table);
+    }
 }

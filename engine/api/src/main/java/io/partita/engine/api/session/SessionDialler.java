@@ -26,6 +26,6 @@ public interface SessionDialler {
         return null;
     }
 
-/** Lets the sessions of a database move to the leader of its home, as soon as they hold nothing. It sends nothing. */
-default void prefer(String tablePrefix, DatabaseHome home) {}
+    /** Lets the sessions of a database move to the leader of its home, as soon as they hold nothing. It sends nothing. */
+    default void prefer(String tablePrefix, DatabaseHome home) {}
 }

@@ -48,6 +48,8 @@ public interface CatalogWatch {
     /** Waits until no other node of the cluster can miss the changes that this node knows. */
     default void publish() {}
 
-/** The home of the database that a table of this name belongs to, if the engine is a cluster with a node in this process. It does not block. */
-default DatabaseHome homeOf(String table) { return DatabaseHome.NONE; }
+    /** The home of the database that a table of this name belongs to, if the engine is a cluster with a node in this process. It does not block. */
+    default DatabaseHome homeOf(String table) {
+        return DatabaseHome.NONE;
+    }
 }

@@ -33,7 +33,7 @@ public final class Administrator {
     private final ReplicaSetRetirement retirement;
     private final TokenSpreading tokens;
     private final Rebalance rebalance;
-private final Colocation colocation;
+    private final Colocation colocation;
     private final PartitionSplitting splitting;
     private final TaskRunner tasks;
     private final Consumer<StoreException> onFailure;
@@ -57,13 +57,16 @@ private final Colocation colocation;
             ReplicaSets sets,
             GroupMembership groups,
             HeartbeatWatch watch,
-            SplitPolicy splits, Saturation saturation, Consumer<StoreException> onFailure) {
+            SplitPolicy splits,
+            Saturation saturation,
+            Consumer<StoreException> onFailure) {
         this.metadata = metadata;
         this.adoption = new Adoption(sets);
         this.repair = new Repair(metadata, watch);
         this.formation = new ReplicaSetFormation(metadata, sets);
         KnownLoads loads = new KnownLoads(watch::nanoTime);
-        this.colocation = new Colocation(metadata, loads, splits, saturation); this.rebalance = new Rebalance(metadata, loads);
+        this.colocation = new Colocation(metadata, loads, splits, saturation);
+        this.rebalance = new Rebalance(metadata, loads);
         this.splitting = new PartitionSplitting(
                 sets,
                 splits,
@@ -106,9 +109,11 @@ private final Colocation colocation;
         done |= attempt(repair::rebuild);
         done |= attempt(tokens::step);
         done |= attempt(retirement::begin);
-        done |= attempt(colocation::gather); done |= attempt(rebalance::begin);
+        done |= attempt(colocation::gather);
+        done |= attempt(rebalance::begin);
         if (round % ROUNDS_BETWEEN_LOOKS == 0) {
-            done |= attempt(() -> splitting.round(metadata.catalog())); done |= attempt(colocation::relieve);
+            done |= attempt(() -> splitting.round(metadata.catalog()));
+            done |= attempt(colocation::relieve);
         }
         done |= attempt(tasks::round);
         for (ReplicaSetMembers set : metadata.state().sets()) {

@@ -2,10 +2,13 @@ package io.partita.engine.cluster.administration;
 
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Catalog;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
+import io.partita.engine.partitions.keyspace.HashRange;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
@@ -74,13 +77,27 @@ public final class PartitionSplitting {
             return false;
         }
         found.accept(place, load);
-        KeyPosition at = policy.split(place.partitions(), load);
+        KeyPosition at = isTooWide(place) ? middle(partition.range()) : policy.split(place.partitions(), load);
         if (at == null) {
             return false;
         }
         split.accept(new SplitPartition(
                 place.table().id(), partition.id(), at, place.table().version()));
         return true;
+    }
+
+    /** Statements can saturate a machine with few units. So a table that has left for its load gets a partition for each bucket at once. */
+    private static boolean isTooWide(PartitionPlace place) {
+        HashRange range = place.partition().range();
+        return place.table().locality().cause() == Locality.Cause.LOAD
+                && Long.compareUnsigned(
+                                range.last() - range.first(),
+                                HashRange.part(1, KeySchema.BUCKETS).last())
+                        >= 0;
+    }
+
+    private static KeyPosition middle(HashRange range) {
+        return KeyPosition.of(range.first() + ((range.last() - range.first()) >>> 1) + 1);
     }
 
     /** Null if the set that the catalog names does not host the partition, or not yet. */

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * move.
  */
 final class Rebalance {
-    private static final Comparator<ReplicaSetLoad> BY_COUNT =
-            Comparator.comparingInt(ReplicaSetLoad::count).thenComparing(ReplicaSetLoad::replicaSetId);
+    private static final Comparator<ReplicaSetLoad> BY_COUNT = Comparator.comparingInt(ReplicaSetLoad::count)
+            .thenComparingLong(ReplicaSetLoad::replicasOfNodes)
+            .thenComparing(ReplicaSetLoad::replicaSetId);
     private static final Comparator<ReplicaSetLoad> BY_DEMAND =
             Comparator.comparingLong(ReplicaSetLoad::demand).thenComparing(ReplicaSetLoad::replicaSetId);
 
@@ -74,14 +75,19 @@ final class Rebalance {
         return null;
     }
 
-    /** Of the table or index that is spread least evenly over the two, the partition that holds the least. */
+    /** Of the table or index that is spread least evenly over the two and their nodes, the partition that holds the least. */
     private static @Nullable Hosted forNumber(ReplicaSetLoad from, ReplicaSetLoad to) {
         if (from.count() - to.count() < 2) {
             return null;
         }
         Map<Integer, Long> spread = new HashMap<>();
         for (Hosted partition : from.partitions()) {
-            spread.computeIfAbsent(partition.keyspace(), keyspace -> from.countOf(keyspace) - to.countOf(keyspace));
+            spread.computeIfAbsent(
+                    partition.keyspace(),
+                    keyspace -> from.countOf(keyspace)
+                            - to.countOf(keyspace)
+                            + from.replicasOfNodes(keyspace)
+                            - to.replicasOfNodes(keyspace));
         }
         return from.partitions().stream()
                 .filter(partition -> partition.demand() == 0 || to.demand() + partition.demand() <= from.demand())

@@ -6,6 +6,7 @@ import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,8 +16,9 @@ import java.util.TreeMap;
  *
  * @param replicaSetId the id of the set
  * @param demand what all its partitions are asked for, in the steps of {@link Hosted}
+ * @param ofNodes for each of its nodes, how many partitions of each table or index that node has in all its sets
  */
-record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand) {
+record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand, List<Map<Integer, Long>> ofNodes) {
     /** Write units a second that are a step: less is no reason to move anything. */
     static final int STEP = 100;
 
@@ -50,11 +52,19 @@ record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand) {
                         loads.bytes(place)));
             }
         }
+        Map<String, Map<Integer, Long>> byNode = new HashMap<>();
+        hosted.forEach((id, partitions) -> state.set(id).nodes().forEach(node -> {
+            Map<Integer, Long> counts = byNode.computeIfAbsent(node, first -> new HashMap<>());
+            partitions.forEach(partition -> counts.merge(partition.keyspace(), 1L, Long::sum));
+        }));
         return hosted.entrySet().stream()
                 .map(each -> new ReplicaSetLoad(
                         each.getKey(),
                         each.getValue(),
-                        each.getValue().stream().mapToLong(Hosted::demand).sum()))
+                        each.getValue().stream().mapToLong(Hosted::demand).sum(),
+                        state.set(each.getKey()).nodes().stream()
+                                .map(byNode::get)
+                                .toList()))
                 .toList();
     }
 
@@ -67,5 +77,18 @@ record ReplicaSetLoad(int replicaSetId, List<Hosted> partitions, long demand) {
         return partitions.stream()
                 .filter(partition -> partition.keyspace() == keyspace)
                 .count();
+    }
+
+    long replicasOfNodes() {
+        return ofNodes.stream()
+                .flatMap(counts -> counts.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+    }
+
+    long replicasOfNodes(int keyspace) {
+        return ofNodes.stream()
+                .mapToLong(counts -> counts.getOrDefault(keyspace, 0L))
+                .sum();
     }
 }

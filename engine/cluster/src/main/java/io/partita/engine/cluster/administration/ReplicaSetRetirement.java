@@ -122,7 +122,10 @@ final class ReplicaSetRetirement implements Worker {
             metadata.change(new MetadataCommand.ChangeSet(set.id(), set.nodes(), State.RETIRED, set.version()));
             return TaskProgress.Finished.FINISHED;
         } else if (!isBeingEmptied(state, set.id())) {
-            int to = PlacementPolicy.ofNewPartitions(state, catalog).narrowedTo(catalog.place(hosted.get(0)).table().locality()).sets().get(0);
+            int to = PlacementPolicy.ofNewPartitions(state, catalog)
+                    .narrowedTo(catalog.place(hosted.get(0)).table().locality())
+                    .sets()
+                    .get(0);
             metadata.change(
                     new MetadataCommand.AddTask(state.nextTask(), new Work.MovePartition(hosted.get(0), set.id(), to)));
         }

@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.discovery;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
@@ -12,6 +11,7 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.messaging.Messenger;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -107,12 +107,16 @@ public final class ClusterClient {
                 });
     }
 
-    public Pending<NodeUsage> usage(HostAndPort to) { return ask(to, new ClusterRequest.OfUsage()).map(NodeUsage::decode); }
+    public Pending<NodeUsage> usage(HostAndPort to) {
+        return ask(to, new ClusterRequest.OfUsage()).map(NodeUsage::decode);
+    }
 
-/** Asks what {@link ClusterRequest.OfCredentials} says. */
-public Pending<byte[]> credentials(HostAndPort to, SealedCredentials proposed) { return ask(to, new ClusterRequest.OfCredentials(proposed)); }
+    /** Asks what {@link ClusterRequest.OfCredentials} says. */
+    public Pending<byte[]> credentials(HostAndPort to, SealedCredentials proposed) {
+        return ask(to, new ClusterRequest.OfCredentials(proposed));
+    }
 
-/** The id of this process's node. */
+    /** The id of this process's node. */
     public String node() {
         return node;
     }

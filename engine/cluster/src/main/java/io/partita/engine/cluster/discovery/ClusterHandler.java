@@ -76,7 +76,12 @@ public final class ClusterHandler implements MessageHandler {
             return new byte[0];
         } else if (request instanceof ClusterRequest.OfSessions sessions) {
             return ItemEncoding.encode(source.activity(sessions.request()).encode());
-        } else if (request instanceof ClusterRequest.OfUsage) { return source.usage().encode(); } else if (request instanceof ClusterRequest.OfCredentials credentials) { source.credentials(credentials.proposed()); return new byte[0]; } else if (request instanceof SupportedLevel) {
+        } else if (request instanceof ClusterRequest.OfUsage) {
+            return source.usage().encode();
+        } else if (request instanceof ClusterRequest.OfCredentials credentials) {
+            source.credentials(credentials.proposed());
+            return new byte[0];
+        } else if (request instanceof SupportedLevel) {
             ByteWriter writer = new ByteWriter(Integer.BYTES);
             writer.writeVariable(FeatureLevel.CURRENT);
             return writer.toByteArray();

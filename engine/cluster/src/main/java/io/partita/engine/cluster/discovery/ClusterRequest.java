@@ -1,10 +1,10 @@
 package io.partita.engine.cluster.discovery;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.util.List;
 
 /** What a process asks of another about the cluster. */
@@ -55,9 +55,9 @@ sealed interface ClusterRequest {
     /** Asks the registry of sessions of a node. */
     record OfSessions(ActivityRequest request) implements ClusterRequest {}
 
-/** Asks how busy a node is. It needs feature level 6. */
-record OfUsage() implements ClusterRequest {}
+    /** Asks how busy a node is. It needs feature level 6. */
+    record OfUsage() implements ClusterRequest {}
 
-/** Asks a node to prove that it has the key of some credentials. With none, it is to put those of the cluster in force. It needs feature level 6. */
-record OfCredentials(SealedCredentials proposed) implements ClusterRequest {}
+    /** Asks a node to prove that it has the key of some credentials. With none, it is to put those of the cluster in force. It needs feature level 6. */
+    record OfCredentials(SealedCredentials proposed) implements ClusterRequest {}
 }

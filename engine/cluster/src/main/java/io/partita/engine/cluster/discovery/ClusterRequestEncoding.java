@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.discovery;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
@@ -12,6 +11,7 @@ import io.partita.engine.cluster.discovery.ClusterRequest.Replicas;
 import io.partita.engine.cluster.discovery.ClusterRequest.Report;
 import io.partita.engine.cluster.discovery.ClusterRequest.SupportedLevel;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -47,8 +47,8 @@ final class ClusterRequestEncoding {
     private static final int USED_CAPACITY = FIRST_KIND + 6;
     private static final int ANNOUNCEMENT = FIRST_KIND + 7;
     private static final int OF_SESSIONS = FIRST_KIND + 8;
-private static final int OF_USAGE = FIRST_KIND + 9;
-private static final int OF_CREDENTIALS = FIRST_KIND + 10;
+    private static final int OF_USAGE = FIRST_KIND + 9;
+    private static final int OF_CREDENTIALS = FIRST_KIND + 10;
     private static final int ROOM = 64;
 
     private ClusterRequestEncoding() {}
@@ -85,7 +85,13 @@ private static final int OF_CREDENTIALS = FIRST_KIND + 10;
             writer.writeByte(APPLIED);
             writer.writeVariable(applied.replicaSetId());
         } else if (request instanceof Replicas) {
-            writer.writeByte(REPLICAS); } else if (request instanceof ClusterRequest.OfUsage) { writer.writeByte(OF_USAGE); } else if (request instanceof ClusterRequest.OfCredentials credentials) { writer.writeByte(OF_CREDENTIALS); writer.writeVariable(credentials.proposed().version()); writer.writeString(credentials.proposed().text());
+            writer.writeByte(REPLICAS);
+        } else if (request instanceof ClusterRequest.OfUsage) {
+            writer.writeByte(OF_USAGE);
+        } else if (request instanceof ClusterRequest.OfCredentials credentials) {
+            writer.writeByte(OF_CREDENTIALS);
+            writer.writeVariable(credentials.proposed().version());
+            writer.writeString(credentials.proposed().text());
         } else if (request instanceof Measurement measurement) {
             writer.writeByte(MEASUREMENT);
             writer.writeVariable(measurement.replicaSetId());
@@ -132,9 +138,10 @@ private static final int OF_CREDENTIALS = FIRST_KIND + 10;
             }
             case CHANGE_MEMBERS -> new ChangeMembers(reader.readVariableInt(), members(reader));
             case APPLIED -> new Applied(reader.readVariableInt());
-            case OF_CREDENTIALS -> new ClusterRequest.OfCredentials(new SealedCredentials(reader.readVariableLong(), reader.readString()));
-case OF_USAGE -> new ClusterRequest.OfUsage();
-case REPLICAS -> new Replicas();
+            case OF_CREDENTIALS ->
+                new ClusterRequest.OfCredentials(new SealedCredentials(reader.readVariableLong(), reader.readString()));
+            case OF_USAGE -> new ClusterRequest.OfUsage();
+            case REPLICAS -> new Replicas();
             case MEASUREMENT -> new Measurement(reader.readVariableInt(), reader.readVariableLong());
             case SUPPORTED_LEVEL -> new SupportedLevel();
             case USED_CAPACITY -> new ClusterRequest.UsedCapacity(reader.readBytes());

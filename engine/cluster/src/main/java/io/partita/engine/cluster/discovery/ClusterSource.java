@@ -1,11 +1,11 @@
 package io.partita.engine.cluster.discovery;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.partitions.command.MeasureRows;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -59,8 +59,8 @@ public interface ClusterSource {
     /** Answers for the sessions of this process. */
     ActivityReport activity(ActivityRequest request);
 
-NodeUsage usage();
+    NodeUsage usage();
 
-/** Does what {@link ClusterRequest.OfCredentials} asks. */
-void credentials(SealedCredentials proposed);
+    /** Does what {@link ClusterRequest.OfCredentials} asks. */
+    void credentials(SealedCredentials proposed);
 }

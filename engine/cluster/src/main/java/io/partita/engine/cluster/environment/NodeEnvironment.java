@@ -1,7 +1,7 @@
 package io.partita.engine.cluster.environment;
 
-import java.util.function.DoubleSupplier;
 import io.partita.engine.consensus.Consensus;
+import java.util.function.DoubleSupplier;
 
 /** Everything through which one run of a node acts on its surroundings, waits, or learns the time.
  *
@@ -13,4 +13,5 @@ public record NodeEnvironment(
         NodeClock clock,
         NodeScheduler scheduler,
         NodeDisk disk,
-        Randomness random, DoubleSupplier processorLoad) {}
+        Randomness random,
+        DoubleSupplier processorLoad) {}

@@ -1,9 +1,9 @@
 package io.partita.engine.cluster.move;
 
-import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
+import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.partition.Replica;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import java.util.List;
@@ -18,11 +18,13 @@ import java.util.function.Supplier;
  * @param sets the targets
  * @param locks of the set, which move with their rows
  */
-public record MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets, LockQueues locks) {
+public record MoveSource(
+        int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets, LockQueues locks) {
 
-/** A set whose locks do not lie with their rows. */
-public MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets) { this(replicaSetId, current, readBarrier, sets, new LockQueues(() -> 0)); }
-
+    /** A set whose locks do not lie with their rows. */
+    public MoveSource(int replicaSetId, Supplier<Replica> current, Runnable readBarrier, ReplicaSets sets) {
+        this(replicaSetId, current, readBarrier, sets, new LockQueues(() -> 0));
+    }
 
     Replica replica() {
         return current.get();

@@ -197,7 +197,8 @@ final class OutgoingMove {
 
     private boolean freezeIfCalm(PartitionPlace place, int dirtyKeys) {
         ChangeLog changes = source.replica().changes();
-        boolean calm = dirtyKeys <= FEW && source.locks().canHandOver()
+        boolean calm = dirtyKeys <= FEW
+                && source.locks().canHandOver()
                 && changes.backlog(arrival.partition()) <= FEW
                 && changes.origin(arrival.partition()) == null
                 && (notBefore == null || nanoTime.getAsLong() - notBefore >= 0);
@@ -213,7 +214,9 @@ final class OutgoingMove {
             frozenVersion = relocation(place).version();
             frozenAt = nanoTime.getAsLong();
         }
-        if (sent && !locked && isTakenIn() && source.locks().canHandOver()) { source.apply(to, completion(place, now)); source.locks().handOver(arrival.partition(), to, source.sets().set(to)::lock);
+        if (sent && !locked && isTakenIn() && source.locks().canHandOver()) {
+            source.apply(to, completion(place, now));
+            source.locks().handOver(arrival.partition(), to, source.sets().set(to)::lock);
             advance(place, MoveStep.FINISH);
             return true;
         } else if (nanoTime.getAsLong() - frozenAt > LONGEST_FREEZE.toNanos()) {

@@ -1,13 +1,11 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.partitions.metadata.ClusterNode;
-import io.partita.engine.api.table.DatabaseHome;
-import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.RefusalTexts;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.cluster.administration.Metadata;
 import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
@@ -17,8 +15,10 @@ import io.partita.engine.cluster.replicaset.Waiting;
 import io.partita.engine.consensus.ConsensusGroup;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.command.Command;
+import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
+import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.routing.CatalogSource;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class ClusterView implements CatalogSource, Metadata {
 
     private final HostedReplicas hosted;
     private final ClusterReplicaSets sets;
-private final RemoteReplicaSet metadata;
+    private final RemoteReplicaSet metadata;
     private final ClusterClient client;
     private final Supplier<List<HostAndPort>> others;
     private final Waiting waiting;
@@ -61,12 +61,14 @@ private final RemoteReplicaSet metadata;
      */
     ClusterView(
             HostedReplicas hosted,
-            ClusterReplicaSets sets, ClusterClient client,
+            ClusterReplicaSets sets,
+            ClusterClient client,
             Supplier<List<HostAndPort>> others,
             NodeScheduler scheduler,
             LongSupplier nanoTime) {
         this.hosted = hosted;
-        this.sets = sets; this.metadata = sets.remote(ClusterState.METADATA_SET_ID);
+        this.sets = sets;
+        this.metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.client = client;
         this.others = others;
         this.waiting = scheduler;
@@ -276,22 +278,34 @@ private final RemoteReplicaSet metadata;
         return state().featureLevel();
     }
 
-@Override
-public DatabaseHome homeOf(String table) {
-Integer home = catalog().localities().ofSessions(table).orElse(null);
-ClusterNode leader = home == null ? null : leaderOf(home);
-List<Integer> ofTokens = state().tokenHomes().current();
-boolean takesClients = leader != null && leader.state() == ClusterNode.State.UP && leader.registration().roles().contains(NodeRegistration.Role.ROUTER) && leader.registration().clients() != null;
-return home == null ? DatabaseHome.NONE : new DatabaseHome(takesClients ? leader.registration().clients() : "", ofTokens.indexOf(home), ofTokens.size());
-}
+    @Override
+    public DatabaseHome homeOf(String table) {
+        Integer home = catalog().localities().ofSessions(table).orElse(null);
+        ClusterNode leader = home == null ? null : leaderOf(home);
+        List<Integer> ofTokens = state().tokenHomes().current();
+        boolean takesClients = leader != null
+                && leader.state() == ClusterNode.State.UP
+                && leader.registration().roles().contains(NodeRegistration.Role.ROUTER)
+                && leader.registration().clients() != null;
+        return home == null
+                ? DatabaseHome.NONE
+                : new DatabaseHome(
+                        takesClients ? leader.registration().clients() : "", ofTokens.indexOf(home), ofTokens.size());
+    }
 
-/** The node that leads a replica set, as far as this one knows without asking. */
-@Nullable ClusterNode leaderOf(int replicaSetId) {
-ClusterState state = state();
-String address = state.set(replicaSetId) == null ? "" : String.valueOf(sets.remote(replicaSetId).knownLeader());
-for (ClusterNode node : state.nodes()) {
-if (node.state() != ClusterNode.State.LEFT && node.registration().messages().equals(address)) { return node; }
-}
-return null;
-}
+    /** The node that leads a replica set, as far as this one knows without asking. */
+    @Nullable
+    ClusterNode leaderOf(int replicaSetId) {
+        ClusterState state = state();
+        String address = state.set(replicaSetId) == null
+                ? ""
+                : String.valueOf(sets.remote(replicaSetId).knownLeader());
+        for (ClusterNode node : state.nodes()) {
+            if (node.state() != ClusterNode.State.LEFT
+                    && node.registration().messages().equals(address)) {
+                return node;
+            }
+        }
+        return null;
+    }
 }

@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -21,6 +20,7 @@ import io.partita.engine.partitions.index.maintenance.IndexMaintenance;
 import io.partita.engine.partitions.index.maintenance.IndexSource;
 import io.partita.engine.partitions.lock.LockQueues;
 import io.partita.engine.partitions.lock.Tenure;
+import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.partition.changes.ChangeLog;
@@ -118,11 +118,17 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
     }
 
     private Tenure tenure(int id) {
-ClusterState state = metadata.state();
-return new Tenure(id, group.leadingTerm(), state.tokenHomes(), state.featureLevel() < FeatureLevel.RUNS ? null : new Tenure.Catalogs(group.replica().catalog(), metadata.catalog()));
-}
+        ClusterState state = metadata.state();
+        return new Tenure(
+                id,
+                group.leadingTerm(),
+                state.tokenHomes(),
+                state.featureLevel() < FeatureLevel.RUNS
+                        ? null
+                        : new Tenure.Catalogs(group.replica().catalog(), metadata.catalog()));
+    }
 
-private void wake() {
+    private void wake() {
         indexes.wake();
         moves.wake();
     }

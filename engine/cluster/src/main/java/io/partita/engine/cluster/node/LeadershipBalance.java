@@ -1,16 +1,16 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.partitions.catalog.Localities;
-import java.util.List;
-import io.partita.engine.cluster.discovery.NodeUsage;
-import java.util.TreeMap;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.discovery.ClusterClient;
+import io.partita.engine.cluster.discovery.NodeUsage;
+import io.partita.engine.partitions.catalog.Localities;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Hands the leadership of sets to the members that should have it, so that all nodes lead about equally many, and one that is being
@@ -25,10 +25,12 @@ final class LeadershipBalance {
     private final HostedReplicas hosted;
     private final ClusterView view;
     private final ClusterClient client;
-private final UsageWatch usage;
-private final Map<Integer, SessionPull> pulls = new TreeMap<>();
+    private final UsageWatch usage;
+    private final Map<Integer, SessionPull> pulls = new TreeMap<>();
 
-    LeadershipBalance(NodeIdentity identity, HostedReplicas hosted, ClusterView view, ClusterClient client, UsageWatch usage) { this.usage = usage;
+    LeadershipBalance(
+            NodeIdentity identity, HostedReplicas hosted, ClusterView view, ClusterClient client, UsageWatch usage) {
+        this.usage = usage;
         this.identity = identity;
         this.hosted = hosted;
         this.view = view;
@@ -50,23 +52,41 @@ private final Map<Integer, SessionPull> pulls = new TreeMap<>();
     }
 
     /** The leader of a database's home follows its sessions. The leader of the metadata set watches the usage of all nodes for the homes. */
-private Map<Integer, String> leaders(ClusterState state) {
-Map<Integer, String> leaders = PlacementPolicy.leaders(state);
-Localities localities = view.catalog().localities();
-List<Integer> homes = leaders.keySet().stream().filter(id -> localities.databasesIn(id) > 0).toList();
-List<Integer> led = homes.stream().filter(hosted.led()::contains).toList();
-List<ClusterNode> up = state.nodes().stream().filter(node -> node.state() == ClusterNode.State.UP).toList();
-usage.step(up.stream().filter(node -> (view.leads() && !homes.isEmpty()) || led.stream().anyMatch(id -> state.set(id).nodes().contains(node.id()))).toList());
-pulls.keySet().retainAll(led);
-for (int id : led) {
-Map<String, Long> requests = new TreeMap<>();
-up.stream().map(ClusterNode::id).filter(state.set(id).nodes()::contains).forEach(member -> requests.put(member, usage.all().getOrDefault(member, NodeUsage.IDLE).requests().getOrDefault(id, 0L)));
-leaders.put(id, pulls.computeIfAbsent(id, first -> new SessionPull()).look(requests, identity.name(), leaders.get(id)));
-}
-return leaders;
-}
+    private Map<Integer, String> leaders(ClusterState state) {
+        Map<Integer, String> leaders = PlacementPolicy.leaders(state);
+        Localities localities = view.catalog().localities();
+        List<Integer> homes = leaders.keySet().stream()
+                .filter(id -> localities.databasesIn(id) > 0)
+                .toList();
+        List<Integer> led = homes.stream().filter(hosted.led()::contains).toList();
+        List<ClusterNode> up = state.nodes().stream()
+                .filter(node -> node.state() == ClusterNode.State.UP)
+                .toList();
+        usage.step(up.stream()
+                .filter(node -> (view.leads() && !homes.isEmpty())
+                        || led.stream().anyMatch(id -> state.set(id).nodes().contains(node.id())))
+                .toList());
+        pulls.keySet().retainAll(led);
+        for (int id : led) {
+            Map<String, Long> requests = new TreeMap<>();
+            up.stream()
+                    .map(ClusterNode::id)
+                    .filter(state.set(id).nodes()::contains)
+                    .forEach(member -> requests.put(
+                            member,
+                            usage.all()
+                                    .getOrDefault(member, NodeUsage.IDLE)
+                                    .requests()
+                                    .getOrDefault(id, 0L)));
+            leaders.put(
+                    id,
+                    pulls.computeIfAbsent(id, first -> new SessionPull())
+                            .look(requests, identity.name(), leaders.get(id)));
+        }
+        return leaders;
+    }
 
-private boolean handOver(int replicaSetId, HostedReplica group, ClusterNode successor) {
+    private boolean handOver(int replicaSetId, HostedReplica group, ClusterNode successor) {
         try {
             HostAndPort address = HostAndPort.parse(successor.registration().messages());
             long applied = view.await(client.applied(address, replicaSetId));

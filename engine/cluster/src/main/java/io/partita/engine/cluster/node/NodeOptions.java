@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import java.nio.file.Path;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.SplitPolicy;
 import io.partita.engine.cluster.move.MoveRate;
@@ -11,6 +10,7 @@ import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.capacity.CapacityOptions;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.storage.StoreBudget;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -120,7 +120,13 @@ public record NodeOptions(
     }
 
     /** The replicas in a directory share all caches, and each has its own write buffers. */
-StoreBudget budgetOfReplica(Path directory) { return new StoreBudget(budget.blockCacheBytes(), Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS), budget.rowCacheBytes(), budget.rangeCacheBytes(), directory);
+    StoreBudget budgetOfReplica(Path directory) {
+        return new StoreBudget(
+                budget.blockCacheBytes(),
+                Math.max(LEAST_BUFFER, budget.writeBufferBytes() / USUAL_REPLICAS),
+                budget.rowCacheBytes(),
+                budget.rangeCacheBytes(),
+                directory);
     }
 
     public MessagingOptions messaging() {
@@ -159,9 +165,11 @@ StoreBudget budgetOfReplica(Path directory) { return new StoreBudget(budget.bloc
     }
 
     /** @param bytes of all caches together; 0 leaves them as they are */
-public NodeOptions withCaches(long bytes) { return withBudget(budget.withCaches(bytes)); }
+    public NodeOptions withCaches(long bytes) {
+        return withBudget(budget.withCaches(bytes));
+    }
 
-public NodeOptions withPart(Part newPart) {
+    public NodeOptions withPart(Part newPart) {
         return new NodeOptions(consensus, network, partitionsPerTable, indexes, budget, newPart, archive, capacity);
     }
 

@@ -1,8 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.cluster.administration.Saturation;
-import java.util.Optional;
-import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.network.HostAndPort;
@@ -10,9 +7,11 @@ import io.partita.engine.cluster.administration.Administrator;
 import io.partita.engine.cluster.administration.AdoptedChanges;
 import io.partita.engine.cluster.administration.Adoption;
 import io.partita.engine.cluster.administration.HeartbeatWatch;
+import io.partita.engine.cluster.administration.Saturation;
 import io.partita.engine.cluster.discovery.ClusterClient;
 import io.partita.engine.cluster.discovery.ClusterHandler;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
+import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.engine.cluster.environment.NodeEnvironment;
 import io.partita.engine.cluster.environment.NodeNetwork;
@@ -57,6 +56,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -100,8 +100,8 @@ public final class NodeProcess implements AutoCloseable {
     private final ClusterReplicaSets sets;
     private final Supplier<List<HostAndPort>> others;
     private final ClusterView view;
-private final UsageWatch usage;
-private final CredentialsFeed credentials;
+    private final UsageWatch usage;
+    private final CredentialsFeed credentials;
     private final CatalogChanges changes;
     private final BackedUpStore store;
     private final CapacityService capacity;
@@ -131,10 +131,12 @@ private final CredentialsFeed credentials;
         this.watch = new HeartbeatWatch(nanoTime, options.part().lostAfter());
         this.client = new ClusterClient(network, identity.name(), REQUEST);
         this.sets = new ClusterReplicaSets(this::state, contacts(join), callerContext(nanoTime));
-        this.others = others(); this.usage = new UsageWatch(environment.processorLoad(), client);
+        this.others = others();
+        this.usage = new UsageWatch(environment.processorLoad(), client);
         RemoteReplicaSet metadata = sets.remote(ClusterState.METADATA_SET_ID);
         this.view = new ClusterView(hosted, sets, client, others, scheduler, nanoTime);
-        this.credentials = new CredentialsFeed(view); this.changes = new AdoptedChanges(
+        this.credentials = new CredentialsFeed(view);
+        this.changes = new AdoptedChanges(
                 new MetadataChanges(metadata, view, scheduler), view, view::formed, new Adoption(sets));
         CatalogSource published = new PublishedTables(view);
         TableControl tables = new TableControl(published, changes, sets, clock, options.partitionsPerTable());
@@ -177,7 +179,11 @@ private final CredentialsFeed credentials;
                 sets,
                 new GroupChanges(view, sets, client),
                 watch,
-                options.part().splits(), new Saturation(view::leaderOf, node -> Optional.ofNullable(usage.all().get(node)).map(NodeUsage::processorPercent), nanoTime),
+                options.part().splits(),
+                new Saturation(
+                        view::leaderOf,
+                        node -> Optional.ofNullable(usage.all().get(node)).map(NodeUsage::processorPercent),
+                        nanoTime),
                 failure -> scheduler.report("cluster maintenance", failure));
         begin(
                 new Enrollment(identity, directory, founders, options, view, environment.random(), refusal::complete),
@@ -186,7 +192,9 @@ private final CredentialsFeed credentials;
         LongSupplier millis = () -> TimeUnit.MICROSECONDS.toMillis(bounded.micros());
         Coordinator coordinator =
                 new Coordinator(sets, clock, environment.random().ids(), view::awaitTransactions);
-        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(catalog, usage.counting(sets),
+        Function<CatalogSource, RoutedStore> routers = catalog -> new RoutedStore(
+                catalog,
+                usage.counting(sets),
                 !options.indexes().read().isZero(),
                 coordinator,
                 new TableControl(catalog, changes, sets, clock, options.partitionsPerTable()),
@@ -285,10 +293,13 @@ private final CredentialsFeed credentials;
                 .toList();
     }
 
-    public CredentialsFeed credentials() { return credentials; }
+    public CredentialsFeed credentials() {
+        return credentials;
+    }
 
-private void listen(NodeSurvey survey) {
-        NodeSource source = new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage, credentials);
+    private void listen(NodeSurvey survey) {
+        NodeSource source =
+                new NodeSource(view, hosted, watch, damagedReplicas, capacity, survey::ownActivity, usage, credentials);
         MessageHandler aboutCluster = new ClusterHandler(source);
         MessageHandler aboutSets = new ReplicaSetHandler(hosted, identity.address(), network.messageBytes());
         opened.add(network.listen(new NodeRequests(aboutCluster, aboutSets)));

@@ -1,7 +1,5 @@
 package io.partita.engine.cluster.node;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
-import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.api.activity.ActivityReport;
 import io.partita.engine.api.activity.ActivityRequest;
 import io.partita.engine.api.activity.ActivitySource;
@@ -11,9 +9,11 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.administration.HeartbeatWatch;
 import io.partita.engine.cluster.discovery.ClusterKnowledge;
 import io.partita.engine.cluster.discovery.ClusterSource;
+import io.partita.engine.cluster.discovery.NodeUsage;
 import io.partita.engine.cluster.discovery.ReplicaStatus;
 import io.partita.engine.partitions.capacity.CapacityService;
 import io.partita.engine.partitions.metadata.ReplicaDamage;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +26,8 @@ final class NodeSource implements ClusterSource {
     private final DamagedReplicas damagedReplicas;
     private final CapacityService capacity;
     private final ActivitySource sessions;
-private final UsageWatch usage;
-private final CredentialsFeed credentials;
+    private final UsageWatch usage;
+    private final CredentialsFeed credentials;
     private volatile boolean stopping;
 
     NodeSource(
@@ -36,7 +36,11 @@ private final CredentialsFeed credentials;
             HeartbeatWatch watch,
             DamagedReplicas damagedReplicas,
             CapacityService capacity,
-            ActivitySource sessions, UsageWatch usage, CredentialsFeed credentials) { this.credentials = credentials; this.usage = usage;
+            ActivitySource sessions,
+            UsageWatch usage,
+            CredentialsFeed credentials) {
+        this.credentials = credentials;
+        this.usage = usage;
         this.sessions = sessions;
         this.capacity = capacity;
         this.view = view;
@@ -106,12 +110,16 @@ private final CredentialsFeed credentials;
     }
 
     @Override
-public NodeUsage usage() { return usage.own(); }
+    public NodeUsage usage() {
+        return usage.own();
+    }
 
-@Override
-public void credentials(SealedCredentials proposed) { credentials.answer(proposed); }
+    @Override
+    public void credentials(SealedCredentials proposed) {
+        credentials.answer(proposed);
+    }
 
-private HostedReplica group(int replicaSetId) {
+    private HostedReplica group(int replicaSetId) {
         HostedReplica group = hosted.group(replicaSetId);
         if (group == null) {
             throw new StoreException(ErrorCode.UNAVAILABLE, "This node has no replica of set " + replicaSetId);

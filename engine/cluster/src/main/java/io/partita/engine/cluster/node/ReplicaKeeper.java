@@ -192,8 +192,11 @@ final class ReplicaKeeper {
     }
 
     private void openSound(int id, List<HostAndPort> founders) {
-        ConsensusGroup group =
-                consensus.open(id, directory.set(id), founders, parts.options().budgetOfReplica(directory.set(id).getParent()));
+        ConsensusGroup group = consensus.open(
+                id,
+                directory.set(id),
+                founders,
+                parts.options().budgetOfReplica(directory.set(id).getParent()));
         hosted.add(id, new HostedReplica(id, group, parts));
     }
 }

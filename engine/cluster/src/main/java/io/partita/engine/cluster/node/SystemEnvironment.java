@@ -1,7 +1,6 @@
 package io.partita.engine.cluster.node;
 
 import com.sun.management.OperatingSystemMXBean;
-import java.lang.management.ManagementFactory;
 import io.partita.engine.api.file.OwnerAccess;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.cluster.environment.LocalDisk;
@@ -14,6 +13,7 @@ import io.partita.engine.cluster.environment.SocketNetwork;
 import io.partita.engine.cluster.environment.ThreadScheduler;
 import io.partita.engine.consensus.Consensus;
 import io.partita.engine.consensus.RaftHost;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 
 /** Puts together the environment of a node on a real machine: sockets, JRaft, threads and files. */
@@ -36,9 +36,19 @@ final class SystemEnvironment {
                 NodeIdentity.peer(listen),
                 options.consensus()));
         NodeNetwork network = opened.add(new SocketNetwork(listen, options.messaging()));
-        return new NodeEnvironment(network, consensus, NodeClock.SYSTEM, new ThreadScheduler(), disk, random, SystemEnvironment::processorLoad); }
+        return new NodeEnvironment(
+                network,
+                consensus,
+                NodeClock.SYSTEM,
+                new ThreadScheduler(),
+                disk,
+                random,
+                SystemEnvironment::processorLoad);
+    }
 
-private static double processorLoad() {
-return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system ? system.getCpuLoad() : -1;
-}
+    private static double processorLoad() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
+                ? system.getCpuLoad()
+                : -1;
+    }
 }

@@ -1,8 +1,5 @@
 package io.partita.engine.cluster.operations;
 
-import java.util.Collection;
-import io.partita.engine.partitions.metadata.SealedCredentials;
-import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -20,12 +17,15 @@ import io.partita.engine.messaging.SocketMessenger;
 import io.partita.engine.partitions.command.MetadataCommand;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.Work;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -201,33 +201,48 @@ public final class ClusterConsole implements AutoCloseable {
     }
 
     /**
- * Replaces the credentials of the version before.
- *
- * @throws StoreException RESOURCE_IN_USE if another change came first
- */
-public void store(SealedCredentials credentials) { change(new MetadataCommand.StoreCredentials(credentials)); }
+     * Replaces the credentials of the version before.
+     *
+     * @throws StoreException RESOURCE_IN_USE if another change came first
+     */
+    public void store(SealedCredentials credentials) {
+        change(new MetadataCommand.StoreCredentials(credentials));
+    }
 
-/** Asks all nodes what {@link ClusterClient#credentials} does, and returns the refusals by node. A node gets some time for an election. */
-public Map<String, StoreException> present(SealedCredentials proposed) {
-if (known.state().featureLevel() < FeatureLevel.RUNS) { throw StoreException.validation("A cluster keeps credentials only when all its nodes run release 0.6.0 or later; upgrade them first"); }
-long begun = nanoTime.getAsLong();
-Map<String, StoreException> refusals = present(proposed, known.state().nodes());
-while (!refusals.isEmpty() && nanoTime.getAsLong() - begun < ELECTION.toNanos()) {
-Waiting.THREAD.pause(PAUSE);
-refusals = present(proposed, refusals.keySet().stream().map(known.state()::node).toList());
-}
-return refusals;
-}
+    /** Asks all nodes what {@link ClusterClient#credentials} does, and returns the refusals by node. A node gets some time for an election. */
+    public Map<String, StoreException> present(SealedCredentials proposed) {
+        if (known.state().featureLevel() < FeatureLevel.RUNS) {
+            throw StoreException.validation(
+                    "A cluster keeps credentials only when all its nodes run release 0.6.0 or later; upgrade them first");
+        }
+        long begun = nanoTime.getAsLong();
+        Map<String, StoreException> refusals = present(proposed, known.state().nodes());
+        while (!refusals.isEmpty() && nanoTime.getAsLong() - begun < ELECTION.toNanos()) {
+            Waiting.THREAD.pause(PAUSE);
+            refusals = present(
+                    proposed,
+                    refusals.keySet().stream().map(known.state()::node).toList());
+        }
+        return refusals;
+    }
 
-private Map<String, StoreException> present(SealedCredentials proposed, Collection<ClusterNode> nodes) {
-Map<String, Pending<byte[]>> answers = new LinkedHashMap<>();
-nodes.stream().filter(node -> node.state() != ClusterNode.State.LEFT).forEach(node -> answers.put(node.id(), client.credentials(address(node), proposed)));
-Map<String, StoreException> refusals = new LinkedHashMap<>();
-answers.forEach((node, answer) -> { try { answer.get(); } catch (StoreException refusal) { refusals.put(node, refusal); } });
-return refusals;
-}
+    private Map<String, StoreException> present(SealedCredentials proposed, Collection<ClusterNode> nodes) {
+        Map<String, Pending<byte[]>> answers = new LinkedHashMap<>();
+        nodes.stream()
+                .filter(node -> node.state() != ClusterNode.State.LEFT)
+                .forEach(node -> answers.put(node.id(), client.credentials(address(node), proposed)));
+        Map<String, StoreException> refusals = new LinkedHashMap<>();
+        answers.forEach((node, answer) -> {
+            try {
+                answer.get();
+            } catch (StoreException refusal) {
+                refusals.put(node, refusal);
+            }
+        });
+        return refusals;
+    }
 
-private static ClusterNode node(ClusterState state, String id) {
+    private static ClusterNode node(ClusterState state, String id) {
         ClusterNode node = state.node(id);
         if (node == null) {
             throw new StoreException(

@@ -1,9 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
-import io.partita.engine.consensus.encoding.ReadEncoding;
-import io.partita.engine.api.encoding.ByteReader;
-import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -13,6 +11,7 @@ import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.api.table.TableDescription.Size;
 import io.partita.engine.consensus.encoding.AnswerEncoding;
 import io.partita.engine.consensus.encoding.CommandEncoding;
+import io.partita.engine.consensus.encoding.ReadEncoding;
 import io.partita.engine.partitions.command.Command;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.HashRange;
@@ -23,6 +22,7 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
@@ -185,13 +185,15 @@ final class RemoteReplica implements ReplicaSet {
         return ask(new ReplicaSetRequest.StepLocks(replicaSetId, request), LockAnswer::decode);
     }
 
-@Override
-public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
-return ask(new ReplicaSetRequest.LockAndRead(replicaSetId, request, storageKeys), content -> {
-ByteReader reader = new ByteReader(content, 0, content.length, "An answer with locks and rows");
-return new LocksWithRows(LockAnswer.decode(reader.readBytes()), ReadEncoding.decodeItems(reader.readBytes()).get());
-});
-}
+    @Override
+    public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
+        return ask(new ReplicaSetRequest.LockAndRead(replicaSetId, request, storageKeys), content -> {
+            ByteReader reader = new ByteReader(content, 0, content.length, "An answer with locks and rows");
+            return new LocksWithRows(
+                    LockAnswer.decode(reader.readBytes()),
+                    ReadEncoding.decodeItems(reader.readBytes()).get());
+        });
+    }
 
     @Override
     public void endTransactions(int table) {

@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.replicaset;
 
-import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
@@ -19,6 +18,7 @@ import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
+import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.PartitionLoad;
 import io.partita.engine.partitions.replicaset.ReadCheck;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
@@ -224,11 +224,15 @@ public final class RemoteReplicaSet implements ReplicaSet {
         return read(true, asked -> members.leading(asked).lock(request));
     }
 
-@Override
-public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) { return read(true, asked -> members.leading(asked).lockAndRead(request, storageKeys)); }
+    @Override
+    public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
+        return read(true, asked -> members.leading(asked).lockAndRead(request, storageKeys));
+    }
 
-/** Where the leader takes requests, as far as this process knows without asking. */
-public @Nullable HostAndPort knownLeader() { return members.leader(); }
+    /** Where the leader takes requests, as far as this process knows without asking. */
+    public @Nullable HostAndPort knownLeader() {
+        return members.leader();
+    }
 
     @Override
     public void endTransactions(int table) {

@@ -1,8 +1,7 @@
 package io.partita.engine.cluster.replicaset;
 
-import io.partita.engine.partitions.replicaset.LocksWithRows;
-import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.Pending;
+import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
@@ -25,6 +24,7 @@ import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.partition.journals.JournalBacklog;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
+import io.partita.engine.partitions.replicaset.LocksWithRows;
 import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.partitions.replicaset.ViewStep;
@@ -199,7 +199,10 @@ public final class ReplicaSetHandler implements MessageHandler {
         } else if (request instanceof ReplicaSetRequest.StepLocks locks) {
             requireLeading(locks);
             return waiting.answer(locks.request(), set::lock).encode();
-        } else if (request instanceof ReplicaSetRequest.LockAndRead locks) { requireLeading(locks); return encode(set.lockAndRead(locks.request(), locks.storageKeys())); } else if (request instanceof Sizes sizes) {
+        } else if (request instanceof ReplicaSetRequest.LockAndRead locks) {
+            requireLeading(locks);
+            return encode(set.lockAndRead(locks.request(), locks.storageKeys()));
+        } else if (request instanceof Sizes sizes) {
             return SizeList.encode(set.sizes(sizes.table()));
         } else if (request instanceof Load load) {
             return LoadAnswer.encode(set.load(load.partition()));
@@ -209,14 +212,14 @@ public final class ReplicaSetHandler implements MessageHandler {
     }
 
     private static byte[] encode(LocksWithRows answer) {
-byte[] rows = ReadEncoding.encodeItems(new AnswerEncoding.Given<>(answer.rows()));
-ByteWriter writer = new ByteWriter(2 * rows.length);
-writer.writeBytes(answer.locks().encode());
-writer.writeBytes(rows);
-return writer.toByteArray();
-}
+        byte[] rows = ReadEncoding.encodeItems(new AnswerEncoding.Given<>(answer.rows()));
+        ByteWriter writer = new ByteWriter(2 * rows.length);
+        writer.writeBytes(answer.locks().encode());
+        writer.writeBytes(rows);
+        return writer.toByteArray();
+    }
 
-private static byte[] number(long number) {
+    private static byte[] number(long number) {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 

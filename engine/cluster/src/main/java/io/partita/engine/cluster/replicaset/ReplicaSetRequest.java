@@ -45,9 +45,9 @@ sealed interface ReplicaSetRequest {
     record StepLocks(int replicaSetId, LockRequest request) implements ReplicaSetRequest {}
 
     /** To take locks without waiting, and to read their rows; of the leader. */
-record LockAndRead(int replicaSetId, LockRequest request, List<byte[]> storageKeys) implements ReplicaSetRequest {}
+    record LockAndRead(int replicaSetId, LockRequest request, List<byte[]> storageKeys) implements ReplicaSetRequest {}
 
-/** To do a step of a view. */
+    /** To do a step of a view. */
     record StepView(int replicaSetId, ViewStep step) implements ReplicaSetRequest {}
 
     /** For items, a page or a count in a view. */

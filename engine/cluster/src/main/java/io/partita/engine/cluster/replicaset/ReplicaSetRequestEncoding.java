@@ -52,7 +52,7 @@ final class ReplicaSetRequestEncoding {
 
     private static final int FIRST_KIND = 0x60;
     private static final int LOCK_AND_READ = FIRST_KIND - 7;
-private static final int TERM = FIRST_KIND - 6;
+    private static final int TERM = FIRST_KIND - 6;
     private static final int WITNESSED = FIRST_KIND - 5;
     private static final int CHECK_READS = FIRST_KIND - 4;
     private static final int INDEXED_POSITION = FIRST_KIND - 3;
@@ -134,7 +134,12 @@ private static final int TERM = FIRST_KIND - 6;
             writer.writeBytes(journal.range().from());
             writer.writeBytes(journal.range().to());
             return writer.toByteArray();
-        } else if (request instanceof ReplicaSetRequest.LockAndRead locks) { ByteWriter writer = begin(LOCK_AND_READ, locks.replicaSetId(), ROOM); writer.writeBytes(locks.request().encode()); writer.writeList(locks.storageKeys()); return writer.toByteArray(); } else if (request instanceof ReplicaSetRequest.StepLocks locks) {
+        } else if (request instanceof ReplicaSetRequest.LockAndRead locks) {
+            ByteWriter writer = begin(LOCK_AND_READ, locks.replicaSetId(), ROOM);
+            writer.writeBytes(locks.request().encode());
+            writer.writeList(locks.storageKeys());
+            return writer.toByteArray();
+        } else if (request instanceof ReplicaSetRequest.StepLocks locks) {
             ByteWriter writer = begin(STEP_LOCKS, locks.replicaSetId(), ROOM);
             writer.writeBytes(locks.request().encode());
             return writer.toByteArray();
@@ -251,8 +256,10 @@ private static final int TERM = FIRST_KIND - 6;
             case JOURNALS -> new ReplicaSetRequest.Journals(replicaSetId);
             case READ_JOURNAL ->
                 new ReplicaSetRequest.ReadJournal(replicaSetId, new KeyRange(reader.readBytes(), reader.readBytes()));
-            case LOCK_AND_READ -> new ReplicaSetRequest.LockAndRead(replicaSetId, LockRequest.decode(reader.readBytes()), reader.readList());
-case STEP_LOCKS -> new ReplicaSetRequest.StepLocks(replicaSetId, LockRequest.decode(reader.readBytes()));
+            case LOCK_AND_READ ->
+                new ReplicaSetRequest.LockAndRead(
+                        replicaSetId, LockRequest.decode(reader.readBytes()), reader.readList());
+            case STEP_LOCKS -> new ReplicaSetRequest.StepLocks(replicaSetId, LockRequest.decode(reader.readBytes()));
             case SIZES -> new Sizes(replicaSetId, reader.readVariableInt());
             case LOAD -> new Load(replicaSetId, reader.readVariableInt());
             case LEADER -> new Leader(replicaSetId);

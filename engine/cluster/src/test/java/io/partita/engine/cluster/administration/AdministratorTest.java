@@ -1,6 +1,5 @@
 package io.partita.engine.cluster.administration;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.partita.engine.api.contract.Samples;
@@ -33,6 +32,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -96,7 +96,9 @@ final class AdministratorTest {
                     groups.put(replicaSetId, nodes);
                 },
                 watch,
-                SplitPolicy.DEFAULT, new Saturation(set -> null, node -> Optional.empty(), () -> now), failures::add);
+                SplitPolicy.DEFAULT,
+                new Saturation(set -> null, node -> Optional.empty(), () -> now),
+                failures::add);
     }
 
     /** As nodes would that see that they are members. */

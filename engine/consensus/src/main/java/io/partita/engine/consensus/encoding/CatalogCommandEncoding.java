@@ -1,11 +1,11 @@
 package io.partita.engine.consensus.encoding;
 
-import io.partita.engine.partitions.catalog.Locality;
-import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.encoding.ItemEncoding;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.partitions.catalog.DefinitionEncoding;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.TableEncoding;
 import io.partita.engine.partitions.command.CatalogCommand;
@@ -58,7 +58,7 @@ final class CatalogCommandEncoding {
     private static final int RECORD_FILLED = 29;
     private static final int REPORT_COPIES = 30;
     private static final int SPLIT_PARTITION = 31;
-private static final int LOCATE_TABLE = 92;
+    private static final int LOCATE_TABLE = 92;
 
     /** Precedes the kind of a command that needs ordered keys, so that an older replica stops and does not misread it. */
     private static final int WITH_ORDERED_KEYS = 118;
@@ -74,7 +74,9 @@ private static final int LOCATE_TABLE = 92;
     private CatalogCommandEncoding() {}
 
     static boolean hasKind(int kind) {
-        return kind == LOCATE_TABLE || (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION) || (kind >= WITH_ORDERED_KEYS && kind <= AGE_STREAMS);
+        return kind == LOCATE_TABLE
+                || (kind >= ADVANCE_MOVE && kind <= SPLIT_PARTITION)
+                || (kind >= WITH_ORDERED_KEYS && kind <= AGE_STREAMS);
     }
 
     static ByteWriter write(CatalogCommand command) {
@@ -125,7 +127,12 @@ private static final int LOCATE_TABLE = 92;
         } else if (command instanceof AgeStreams age) {
             writer.writeSigned(age.nowMillis());
         } else if (command instanceof RenewTable renew) {
-            writer.writeSigned(renew.table()); } else if (command instanceof CatalogCommand.LocateTable locate) { writer.writeSigned(locate.table()); writer.writeSigned(locate.version()); writer.writeSigned(locate.locality().home()); writer.writeString(locate.locality().cause().name());
+            writer.writeSigned(renew.table());
+        } else if (command instanceof CatalogCommand.LocateTable locate) {
+            writer.writeSigned(locate.table());
+            writer.writeSigned(locate.version());
+            writer.writeSigned(locate.locality().home());
+            writer.writeString(locate.locality().cause().name());
         } else if (command instanceof AdoptTable adopt) {
             writer.writeBytes(ItemEncoding.encode(TableEncoding.encode(adopt.table())));
         } else if (command instanceof ForgetTable forget) {
@@ -194,7 +201,9 @@ private static final int LOCATE_TABLE = 92;
         } else if (command instanceof AgeStreams) {
             return AGE_STREAMS;
         } else if (command instanceof RenewTable) {
-            return RENEW_TABLE; } else if (command instanceof CatalogCommand.LocateTable) { return LOCATE_TABLE;
+            return RENEW_TABLE;
+        } else if (command instanceof CatalogCommand.LocateTable) {
+            return LOCATE_TABLE;
         } else if (command instanceof AdoptTable) {
             return ADOPT_TABLE;
         } else if (command instanceof ForgetTable) {
@@ -256,8 +265,12 @@ private static final int LOCATE_TABLE = 92;
                 new CatalogCommand.KeepHistory(reader.readString(), reader.readSignedInt(), reader.readSignedLong());
             case AGE_STREAMS -> new AgeStreams(reader.readSignedLong());
             case RENEW_TABLE -> new RenewTable(reader.readSignedInt());
-            case LOCATE_TABLE -> new CatalogCommand.LocateTable(reader.readSignedInt(), reader.readSignedLong(), new Locality(reader.readSignedInt(), LockRequest.constant(Locality.Cause.class, reader)));
-case ADOPT_TABLE -> new AdoptTable(TableEncoding.decode(ItemEncoding.decode(reader.readBytes())));
+            case LOCATE_TABLE ->
+                new CatalogCommand.LocateTable(
+                        reader.readSignedInt(),
+                        reader.readSignedLong(),
+                        new Locality(reader.readSignedInt(), LockRequest.constant(Locality.Cause.class, reader)));
+            case ADOPT_TABLE -> new AdoptTable(TableEncoding.decode(ItemEncoding.decode(reader.readBytes())));
             case FORGET_TABLE -> new ForgetTable(reader.readSignedInt(), reader.readSignedLong());
             case MOVE_PARTITION ->
                 new MovePartition(reader.readSignedInt(), reader.readVariableInt(), reader.readVariableInt());

@@ -1,6 +1,5 @@
 package io.partita.engine.consensus.encoding;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.encoding.ByteReader;
 import io.partita.engine.api.encoding.ByteWriter;
 import io.partita.engine.api.encoding.ItemEncoding;
@@ -22,6 +21,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ final class MetadataCommandEncoding {
     private static final int ALLOW_TRANSACTIONS = 88;
     private static final int RAISE_FEATURE_LEVEL = 89;
     private static final int CHANGE_TOKEN_HOMES = 90;
-private static final int STORE_CREDENTIALS = 91;
+    private static final int STORE_CREDENTIALS = 91;
 
     private static final int ROOM = 256;
 
@@ -89,7 +89,10 @@ private static final int STORE_CREDENTIALS = 91;
         } else if (command instanceof ChangeTokenHomes change) {
             writer.writeSigned(change.homes().epoch());
             TransactionCommandEncoding.writeNumbers(writer, change.homes().current());
-            TransactionCommandEncoding.writeNumbers(writer, change.homes().earlier()); } else if (command instanceof MetadataCommand.StoreCredentials store) { writer.writeSigned(store.credentials().version()); writer.writeString(store.credentials().text());
+            TransactionCommandEncoding.writeNumbers(writer, change.homes().earlier());
+        } else if (command instanceof MetadataCommand.StoreCredentials store) {
+            writer.writeSigned(store.credentials().version());
+            writer.writeString(store.credentials().text());
         }
         return writer;
     }
@@ -121,7 +124,9 @@ private static final int STORE_CREDENTIALS = 91;
         } else if (command instanceof FinishTask) {
             return FINISH_TASK;
         } else if (command instanceof ChangeTokenHomes) {
-            return CHANGE_TOKEN_HOMES; } else if (command instanceof MetadataCommand.StoreCredentials) { return STORE_CREDENTIALS;
+            return CHANGE_TOKEN_HOMES;
+        } else if (command instanceof MetadataCommand.StoreCredentials) {
+            return STORE_CREDENTIALS;
         } else if (command instanceof RaiseFeatureLevel raise) {
             // Release 0.2.0 reads only the kind without a number.
             return raise.level() == FeatureLevel.TRANSACTIONS ? ALLOW_TRANSACTIONS : RAISE_FEATURE_LEVEL;
@@ -160,8 +165,10 @@ private static final int STORE_CREDENTIALS = 91;
                         reader.readSignedInt(),
                         reader.readList(ByteReader::readSignedInt),
                         reader.readList(ByteReader::readSignedInt)));
-            case STORE_CREDENTIALS -> new MetadataCommand.StoreCredentials(new SealedCredentials(reader.readSignedLong(), reader.readString()));
-case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(FeatureLevel.TRANSACTIONS);
+            case STORE_CREDENTIALS ->
+                new MetadataCommand.StoreCredentials(
+                        new SealedCredentials(reader.readSignedLong(), reader.readString()));
+            case ALLOW_TRANSACTIONS -> new RaiseFeatureLevel(FeatureLevel.TRANSACTIONS);
             case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(reader.readSignedInt());
             default -> throw reader.corrupt("no change of the cluster is of the kind " + kind);
         };

@@ -1,8 +1,5 @@
 package io.partita.engine.partitions.capacity;
 
-import io.partita.engine.api.table.PlacementOption;
-import io.partita.engine.partitions.catalog.Placement;
-import java.util.Set;
 import io.partita.engine.api.capacity.Capacity;
 import io.partita.engine.api.capacity.CapacityReport;
 import io.partita.engine.api.capacity.CapacityTotals;
@@ -11,14 +8,17 @@ import io.partita.engine.api.capacity.Direction;
 import io.partita.engine.api.capacity.HotKey;
 import io.partita.engine.api.capacity.NodeReport;
 import io.partita.engine.api.capacity.PartitionUse;
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
+import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.partition.staging.CatalogRefusals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,7 +134,11 @@ public final class CapacityService implements Capacity {
                                 partition.range().first(),
                                 partition.range().last(),
                                 partition.replicaSetId(),
-                                Math.max(0, rates[i]), placementOf(table), isInOnlySet(table) ? "the store has one replica set" : table.locality().cause().words());
+                                Math.max(0, rates[i]),
+                                placementOf(table),
+                                isInOnlySet(table)
+                                        ? "the store has one replica set"
+                                        : table.locality().cause().words());
                     });
                 })
                 .toList();
@@ -159,10 +163,14 @@ public final class CapacityService implements Capacity {
         return context.options().throttles();
     }
 
-private static boolean isInOnlySet(Table table) { return table.allReplicaSetIds().equals(Set.copyOf(Placement.EMBEDDED.sets())); }
+    private static boolean isInOnlySet(Table table) {
+        return table.allReplicaSetIds().equals(Set.copyOf(Placement.EMBEDDED.sets()));
+    }
 
-private static String placementOf(Table table) {
-if (isInOnlySet(table) || table.isGatheredIn(table.locality().home())) { return PlacementOption.COLOCATED.text(); }
-return table.locality().isColocated() ? "gathering" : PlacementOption.SPREAD.text();
-}
+    private static String placementOf(Table table) {
+        if (isInOnlySet(table) || table.isGatheredIn(table.locality().home())) {
+            return PlacementOption.COLOCATED.text();
+        }
+        return table.locality().isColocated() ? "gathering" : PlacementOption.SPREAD.text();
+    }
 }

@@ -43,7 +43,7 @@ public final class Catalog {
     /** Computed at its first use. */
     private volatile @Nullable Catalog visible;
 
-private volatile @Nullable Localities localities;
+    private volatile @Nullable Localities localities;
 
     Catalog(Counters counters, Tombstones tombstones, Collection<Table> tables, TableStreams streams) {
         this(counters, tombstones, tables, streams, true);
@@ -137,12 +137,15 @@ private volatile @Nullable Localities localities;
     }
 
     public Localities localities() {
-Localities known = localities;
-if (known == null) { known = new Localities(new TreeMap<>(byId).values()); localities = known; }
-return known;
-}
+        Localities known = localities;
+        if (known == null) {
+            known = new Localities(new TreeMap<>(byId).values());
+            localities = known;
+        }
+        return known;
+    }
 
-/** The partitions of the table or index with an id, or null if there is none. */
+    /** The partitions of the table or index with an id, or null if there is none. */
     public @Nullable PartitionMap partitionsOf(int keyspace) {
         return byKey.partitionsOf(keyspace);
     }
@@ -206,7 +209,8 @@ return known;
                 asRecord ? Table.SchemaRecord.of(definition) : null,
                 TimeToLive.NONE,
                 RecoveryPeriod.NONE,
-                ForkState.NONE, Locality.NONE);
+                ForkState.NONE,
+                Locality.NONE);
         return with(next, new Table(id, definition, revision, partitions, indexes));
     }
 
@@ -288,9 +292,11 @@ return known;
         return with(next, table.with(definition, true, next.version()));
     }
 
-    public Catalog withLocality(Table table, Locality locality) { return with(List.of(), List.of(table.with(locality, version() + 1))); }
+    public Catalog withLocality(Table table, Locality locality) {
+        return with(List.of(), List.of(table.with(locality, version() + 1)));
+    }
 
-public Catalog withTimeToLive(Table table, TimeToLive timeToLive) {
+    public Catalog withTimeToLive(Table table, TimeToLive timeToLive) {
         Counters next = new Counters(counters.nextId(), counters.version() + 1);
         return with(next, table.with(timeToLive, next.version()));
     }

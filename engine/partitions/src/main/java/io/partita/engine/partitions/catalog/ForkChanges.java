@@ -141,7 +141,8 @@ public record ForkChanges(Catalog catalog) {
                 Table.SchemaRecord.of(definition),
                 keeper.timeToLive(),
                 keeper.recovery(),
-                new ForkState(state.source(), layers, state.draft(), "", state.commitTime()), fork.locality());
+                new ForkState(state.source(), layers, state.draft(), "", state.commitTime()),
+                fork.locality());
         return new Table(
                 ids.get(fork.id()),
                 definition,

@@ -26,9 +26,11 @@ public record Placement(List<Integer> sets) {
     }
 
     /** Only the home of a colocated table, if that is among these sets. */
-public Placement narrowedTo(Locality locality) { return sets.contains(locality.home()) ? new Placement(List.of(locality.home())) : this; }
+    public Placement narrowedTo(Locality locality) {
+        return sets.contains(locality.home()) ? new Placement(List.of(locality.home())) : this;
+    }
 
-/** Gives the set of one partition after the other, from the first on. */
+    /** Gives the set of one partition after the other, from the first on. */
     IntSupplier deal() {
         int[] dealt = {0};
         return () -> sets.get(dealt[0]++ % sets.size());

@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.catalog;
 
-import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.encoding.ItemGenerations;
 import io.partita.engine.api.gate.UniqueIndexes;
@@ -13,6 +12,7 @@ import io.partita.engine.api.table.Replication;
 import io.partita.engine.api.table.RowLayout;
 import io.partita.engine.api.table.SchemaEncoding;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.keyspace.Journal;
 import io.partita.engine.partitions.keyspace.Keyspace;
@@ -41,8 +41,8 @@ public final class Table {
     private final TimeToLive timeToLive;
     private final RecoveryPeriod recovery;
     private final ForkState forkState;
-private final Locality locality;
-private final boolean isGathered;
+    private final Locality locality;
+    private final boolean isGathered;
     private final @Nullable ForkName forkName;
     private final @Nullable Journal journal;
     private final Keyspace items;
@@ -79,7 +79,9 @@ private final boolean isGathered;
         this.reserved = definition.schema().reserved();
         this.localIndexes =
                 this.indexes.stream().filter(index -> !index.isGlobal()).toList();
-        this.globalIndexes = this.indexes.stream().filter(Index::isGlobal).toList(); this.locality = revision.locality(); this.isGathered = locality.isColocated() && allReplicaSetIds().equals(Set.of(locality.home()));
+        this.globalIndexes = this.indexes.stream().filter(Index::isGlobal).toList();
+        this.locality = revision.locality();
+        this.isGathered = locality.isColocated() && allReplicaSetIds().equals(Set.of(locality.home()));
     }
 
     /**
@@ -94,7 +96,8 @@ private final boolean isGathered;
             @Nullable SchemaRecord record,
             TimeToLive timeToLive,
             RecoveryPeriod recovery,
-            ForkState forkState, Locality locality) {
+            ForkState forkState,
+            Locality locality) {
         Revision with(ForkState next) {
             return new Revision(created, version, record, timeToLive, recovery, next, locality);
         }
@@ -178,19 +181,25 @@ private final boolean isGathered;
         return forkState;
     }
 
-    public Locality locality() { return locality; }
+    public Locality locality() {
+        return locality;
+    }
 
-/** Whether it is colocated in a replica set, which has all its partitions and sends none away. */
-public boolean isGatheredIn(int replicaSetId) { return isGathered && locality.home() == replicaSetId; }
+    /** Whether it is colocated in a replica set, which has all its partitions and sends none away. */
+    public boolean isGatheredIn(int replicaSetId) {
+        return isGathered && locality.home() == replicaSetId;
+    }
 
-/** Whether a replica set of a cluster writes its index entries together with their items, once no change record waits. */
-public boolean hasEntriesWithItemsIn(int replicaSetId) {
-boolean has = isGatheredIn(replicaSetId);
-for (int i = 0; has && i < globalIndexes.size(); i++) { has = globalIndexes.get(i).status() == TableDescription.Status.ACTIVE; }
-return has;
-}
+    /** Whether a replica set of a cluster writes its index entries together with their items, once no change record waits. */
+    public boolean hasEntriesWithItemsIn(int replicaSetId) {
+        boolean has = isGatheredIn(replicaSetId);
+        for (int i = 0; has && i < globalIndexes.size(); i++) {
+            has = globalIndexes.get(i).status() == TableDescription.Status.ACTIVE;
+        }
+        return has;
+    }
 
-public boolean isFork() {
+    public boolean isFork() {
         return forkName != null;
     }
 
@@ -324,7 +333,8 @@ public boolean isFork() {
                 isRewritten ? SchemaRecord.of(newDefinition) : record,
                 timeToLive,
                 recovery,
-                forkState, locality);
+                forkState,
+                locality);
         return new Table(
                 id(),
                 newDefinition,
@@ -385,10 +395,15 @@ public boolean isFork() {
     }
 
     Table with(Locality next, long newVersion) {
-return new Table(id(), definition, new Revision(created, newVersion, record, timeToLive, recovery, forkState, next), partitions, indexes);
-}
+        return new Table(
+                id(),
+                definition,
+                new Revision(created, newVersion, record, timeToLive, recovery, forkState, next),
+                partitions,
+                indexes);
+    }
 
-Table with(Index added, long newVersion) {
+    Table with(Index added, long newVersion) {
         List<Index> more = new ArrayList<>(indexes);
         more.add(added);
         return withIndexes(more, newVersion);

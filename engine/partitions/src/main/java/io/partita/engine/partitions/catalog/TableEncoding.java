@@ -27,7 +27,7 @@ public final class TableEncoding {
     private static final String TIME_TO_LIVE = "timeToLive";
     private static final String RECOVERY = "recovery";
     private static final String LOCALITY = "locality";
-private static final String FORK_STATE = "forkState";
+    private static final String FORK_STATE = "forkState";
 
     private TableEncoding() {}
 
@@ -55,7 +55,10 @@ private static final String FORK_STATE = "forkState";
         if (!table.forkState().equals(ForkState.NONE)) {
             document.put(FORK_STATE, table.forkState().encode());
         }
-        if (!table.locality().equals(Locality.NONE)) { document.put(LOCALITY, table.locality().encode()); } return Item.of(document);
+        if (!table.locality().equals(Locality.NONE)) {
+            document.put(LOCALITY, table.locality().encode());
+        }
+        return Item.of(document);
     }
 
     /**
@@ -88,7 +91,8 @@ private static final String FORK_STATE = "forkState";
                 schema == null ? null : new Table.SchemaRecord(schema, fault),
                 document.has(TIME_TO_LIVE) ? decodeTimeToLive(document.document(TIME_TO_LIVE)) : TimeToLive.NONE,
                 document.has(RECOVERY) ? decodeRecovery(document.document(RECOVERY)) : RecoveryPeriod.NONE,
-                document.has(FORK_STATE) ? ForkState.decode(document.document(FORK_STATE)) : ForkState.NONE, document.has(LOCALITY) ? Locality.decode(document.document(LOCALITY)) : Locality.NONE);
+                document.has(FORK_STATE) ? ForkState.decode(document.document(FORK_STATE)) : ForkState.NONE,
+                document.has(LOCALITY) ? Locality.decode(document.document(LOCALITY)) : Locality.NONE);
 
         PartitionMap partitions = decodePartitions(document, key);
         return new Table(

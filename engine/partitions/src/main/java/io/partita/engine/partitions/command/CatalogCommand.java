@@ -1,9 +1,9 @@
 package io.partita.engine.partitions.command;
 
-import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.api.draft.Publication;
 import io.partita.engine.api.table.IndexDefinition;
 import io.partita.engine.api.table.TableDefinition;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.keyspace.KeyPosition;
@@ -91,8 +91,8 @@ public sealed interface CatalogCommand extends Command {
     /** Gives a table a later version, so that copies of it are taken that would come too late as it is. */
     record RenewTable(int table) implements CatalogCommand {}
 
-/** Says where a table belongs; its partitions follow later. Nothing happens if it has changed since that version. It needs feature level 6. */
-record LocateTable(int table, long version, Locality locality) implements CatalogCommand {}
+    /** Says where a table belongs; its partitions follow later. Nothing happens if it has changed since that version. It needs feature level 6. */
+    record LocateTable(int table, long version, Locality locality) implements CatalogCommand {}
 
     /**
      * Begins to move a partition to another replica set, where it gets a new id. Nothing happens if it is moving there

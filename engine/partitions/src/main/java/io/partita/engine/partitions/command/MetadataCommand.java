@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.command;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.Task;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.metadata.Work;
@@ -92,6 +92,6 @@ public sealed interface MetadataCommand extends Command {
     /** Changes the homes of tokens. Nothing happens unless they are the next step after the current ones. */
     record ChangeTokenHomes(TokenHomes homes) implements MetadataCommand {}
 
-/** Replaces the version of the credentials before this one. It needs feature level 6. */
-record StoreCredentials(SealedCredentials credentials) implements MetadataCommand {}
+    /** Replaces the version of the credentials before this one. It needs feature level 6. */
+    record StoreCredentials(SealedCredentials credentials) implements MetadataCommand {}
 }

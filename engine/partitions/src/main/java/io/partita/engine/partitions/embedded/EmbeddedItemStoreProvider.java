@@ -50,7 +50,8 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
 
     @Override
     public ItemStore openReadOnly(StoreLocation.Directory location) {
-        OrderedStore copy = OrderedStores.workingCopyOf(location.path(), EmbeddedOptions.DEFAULT.budget().withCaches(location.cacheBytes()));
+        OrderedStore copy = OrderedStores.workingCopyOf(
+                location.path(), EmbeddedOptions.DEFAULT.budget().withCaches(location.cacheBytes()));
         try {
             return EmbeddedStore.openReadOnly(
                     copy, optionsOf(location, EmbeddedOptions.DEFAULT), background("indexes"));
@@ -103,7 +104,8 @@ public final class EmbeddedItemStoreProvider implements ItemStoreProvider {
 
     private static OrderedStore orderedStore(StoreLocation location, EmbeddedOptions options) {
         if (location instanceof StoreLocation.Directory directory) {
-            OrderedStore store = OrderedStores.at(directory.path(), options.budget().withCaches(directory.cacheBytes()));
+            OrderedStore store =
+                    OrderedStores.at(directory.path(), options.budget().withCaches(directory.cacheBytes()));
             OwnerAccess.report(directory.path());
             return store;
         } else if (location instanceof StoreLocation.Memory) {

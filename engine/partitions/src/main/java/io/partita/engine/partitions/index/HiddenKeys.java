@@ -89,5 +89,12 @@ public final class HiddenKeys {
         return rest.equals(before.attributes());
     }
 
-public static boolean areIn(Item item) { for (String name : item.attributes().keySet()) { if (isName(name)) { return true; } } return false; }
+    public static boolean areIn(Item item) {
+        for (String name : item.attributes().keySet()) {
+            if (isName(name)) {
+                return true;
+            }
+        }
+        return false;
+    }
 }

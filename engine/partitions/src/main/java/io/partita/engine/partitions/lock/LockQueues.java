@@ -1,16 +1,7 @@
 package io.partita.engine.partitions.lock;
 
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
-import java.util.TreeMap;
-import java.util.Optional;
-import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
-import java.util.stream.Stream;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.Collections;
 import io.partita.engine.api.item.ItemSize;
 import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
@@ -18,17 +9,26 @@ import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
+import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one replica set, with their holders and waiters. Safe for any number of threads. */
@@ -50,9 +50,9 @@ public final class LockQueues {
     private final Map<String, List<Place>> kept = new HashMap<>();
 
     /** They stay until their rows have left, because the move may fail. */
-private final Set<Place> handedOver = new LinkedHashSet<>();
+    private final Set<Place> handedOver = new LinkedHashSet<>();
 
-private final Supplier<Tenure> tenures;
+    private final Supplier<Tenure> tenures;
     private Tenure tenure;
     private long graceEnd;
     private long bytes;
@@ -75,8 +75,8 @@ private final Supplier<Tenure> tenures;
         long heardAt;
         int keptPlaces;
 
-/** The replica sets to which some of its locks have gone with their rows. */
-List<Integer> heirs = List.of();
+        /** The replica sets to which some of its locks have gone with their rows. */
+        List<Integer> heirs = List.of();
 
         Owner(String id) {
             this.id = id;
@@ -137,7 +137,12 @@ List<Integer> heirs = List.of();
     /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks since, so they go. */
     public synchronized void followTenure() {
         Tenure now = tenures.get();
-        boolean isNew = !now.continues(tenure); tenure = now; if (!handedOver.isEmpty()) { handedOver.removeIf(this::leaveIfGone); } if (isNew) {
+        boolean isNew = !now.continues(tenure);
+        tenure = now;
+        if (!handedOver.isEmpty()) {
+            handedOver.removeIf(this::leaveIfGone);
+        }
+        if (isNew) {
             graceEnd = nanoTime.getAsLong() + LockRequest.GRACE.toNanos();
             // The waiters leave first, so that none of them gets its turn.
             kept.values().stream()
@@ -149,65 +154,85 @@ List<Integer> heirs = List.of();
     }
 
     private boolean leaveIfGone(Place place) {
-Partition partition = tenure.partitionOf(place.lock);
-if (place.queue.contains(place) && (partition == null || !partition.isKeptBy(tenure.replicaSetId()))) { leave(place); }
-return !place.queue.contains(place);
-}
+        Partition partition = tenure.partitionOf(place.lock);
+        if (place.queue.contains(place) && (partition == null || !partition.isKeptBy(tenure.replicaSetId()))) {
+            leave(place);
+        }
+        return !place.queue.contains(place);
+    }
 
-/** Whether it knows all holders of the locks that have to move with their rows. */
-public synchronized boolean canHandOver() {
-followTenure();
-return tenure.rows() == null || (tenure.term() > 0 && !isInGrace());
-}
+    /** Whether it knows all holders of the locks that have to move with their rows. */
+    public synchronized boolean canHandOver() {
+        followTenure();
+        return tenure.rows() == null || (tenure.term() > 0 && !isInGrace());
+    }
 
-/**
- * Copies the locks of a frozen partition to the leader that is getting it. Waiters lose their places, and ask there next. From now on, the
- * answers to a holder name that replica set, so that its renewals and its end follow.
- */
-public void handOver(int partition, int heir, Consumer<LockRequest> toHeir) {
-List<Place> held = bequeath(partition, heir);
-send(Step.INHERIT, held, toHeir);
-// The end of a holder may have overtaken its locks.
-send(Step.RELEASE, ended(held), toHeir);
-}
+    /**
+     * Copies the locks of a frozen partition to the leader that is getting it. Waiters lose their places, and ask there next. From now on, the
+     * answers to a holder name that replica set, so that its renewals and its end follow.
+     */
+    public void handOver(int partition, int heir, Consumer<LockRequest> toHeir) {
+        List<Place> held = bequeath(partition, heir);
+        send(Step.INHERIT, held, toHeir);
+        // The end of a holder may have overtaken its locks.
+        send(Step.RELEASE, ended(held), toHeir);
+    }
 
-private synchronized List<Place> bequeath(int partition, int heir) {
-followTenure();
-Map<Boolean, List<Place>> areHeld = queues.values().stream().flatMap(List::stream)
-.filter(place -> Optional.ofNullable(tenure.partitionOf(place.lock)).filter(own -> own.id() == partition).isPresent())
-.collect(Collectors.partitioningBy(Place::isHeld));
-// The last waiters leave first, so that none of them gets its turn.
-List<Place> waiters = areHeld.get(false);
-Collections.reverse(waiters);
-waiters.forEach(this::leave);
-for (Place place : areHeld.get(true)) {
-place.owner.heirs = Stream.concat(place.owner.heirs.stream(), Stream.of(heir)).distinct().toList();
-handedOver.add(place);
-}
-return areHeld.get(true);
-}
+    private synchronized List<Place> bequeath(int partition, int heir) {
+        followTenure();
+        Map<Boolean, List<Place>> areHeld = queues.values().stream()
+                .flatMap(List::stream)
+                .filter(place -> Optional.ofNullable(tenure.partitionOf(place.lock))
+                        .filter(own -> own.id() == partition)
+                        .isPresent())
+                .collect(Collectors.partitioningBy(Place::isHeld));
+        // The last waiters leave first, so that none of them gets its turn.
+        List<Place> waiters = areHeld.get(false);
+        Collections.reverse(waiters);
+        waiters.forEach(this::leave);
+        for (Place place : areHeld.get(true)) {
+            place.owner.heirs = Stream.concat(place.owner.heirs.stream(), Stream.of(heir))
+                    .distinct()
+                    .toList();
+            handedOver.add(place);
+        }
+        return areHeld.get(true);
+    }
 
-private synchronized List<Place> ended(List<Place> places) { return places.stream().filter(place -> !place.queue.contains(place)).toList(); }
+    private synchronized List<Place> ended(List<Place> places) {
+        return places.stream().filter(place -> !place.queue.contains(place)).toList();
+    }
 
-private static void send(Step step, List<Place> places, Consumer<LockRequest> toHeir) {
-places.stream().collect(Collectors.groupingBy(place -> place.owner.id, TreeMap::new, Collectors.mapping(place -> place.lock, Collectors.toList())))
-.forEach((owner, locks) -> {
-for (int from = 0; from < locks.size(); from += LockRequest.MOST_LOCKS) {
-toHeir.accept(new LockRequest(step, owner, locks.subList(from, Math.min(locks.size(), from + LockRequest.MOST_LOCKS)), List.of()));
-}
-});
-}
+    private static void send(Step step, List<Place> places, Consumer<LockRequest> toHeir) {
+        places.stream()
+                .collect(Collectors.groupingBy(
+                        place -> place.owner.id,
+                        TreeMap::new,
+                        Collectors.mapping(place -> place.lock, Collectors.toList())))
+                .forEach((owner, locks) -> {
+                    for (int from = 0; from < locks.size(); from += LockRequest.MOST_LOCKS) {
+                        toHeir.accept(new LockRequest(
+                                step,
+                                owner,
+                                locks.subList(from, Math.min(locks.size(), from + LockRequest.MOST_LOCKS)),
+                                List.of()));
+                    }
+                });
+    }
 
-private LockAnswer inherit(Owner owner, List<Lock> locks) {
-for (Lock lock : locks) {
-Place place = owner.places.containsKey(lock) ? owner.places.get(lock) : join(owner, lock);
-if (place == null) { throw new StoreException(ErrorCode.UNAVAILABLE, "The replica set has no room for the locks of a moving partition"); }
-place.grant();
-}
-return LockAnswer.of(locks.size(), Obstacle.NONE);
-}
+    private LockAnswer inherit(Owner owner, List<Lock> locks) {
+        for (Lock lock : locks) {
+            Place place = owner.places.containsKey(lock) ? owner.places.get(lock) : join(owner, lock);
+            if (place == null) {
+                throw new StoreException(
+                        ErrorCode.UNAVAILABLE, "The replica set has no room for the locks of a moving partition");
+            }
+            place.grant();
+        }
+        return LockAnswer.of(locks.size(), Obstacle.NONE);
+    }
 
-private boolean isInGrace() {
+    private boolean isInGrace() {
         return nanoTime.getAsLong() - graceEnd < 0;
     }
 
@@ -233,7 +258,12 @@ private boolean isInGrace() {
 
     private LockAnswer atOnce(LockRequest request) {
         followTenure();
-        if (request.step().takes() && tenure.rows() != null && request.locks().stream().anyMatch(tenure::isElsewhere)) { throw new StoreException(ErrorCode.MOVED, "The row of a lock lies in another replica set"); } Owner owner = owners.computeIfAbsent(request.owner(), Owner::new);
+        if (request.step().takes()
+                && tenure.rows() != null
+                && request.locks().stream().anyMatch(tenure::isElsewhere)) {
+            throw new StoreException(ErrorCode.MOVED, "The row of a lock lies in another replica set");
+        }
+        Owner owner = owners.computeIfAbsent(request.owner(), Owner::new);
         owner.heardAt = nanoTime.getAsLong();
         expire(owner.heardAt);
         LockAnswer answer = switch (request.step()) {
@@ -243,7 +273,7 @@ private boolean isInGrace() {
             case END -> end(owner);
             case RECLAIM -> reclaim(owner, request.locks());
             case INHERIT -> inherit(owner, request.locks());
-case FIND -> LockAnswer.of(0, find(request.locks().get(0)));
+            case FIND -> LockAnswer.of(0, find(request.locks().get(0)));
             case RENEW ->
                 LockAnswer.of(
                         owner.keptPlaces
@@ -253,7 +283,12 @@ case FIND -> LockAnswer.of(0, find(request.locks().get(0)));
                         Obstacle.NONE);
             case WAITS -> new LockAnswer(0, Obstacle.NONE, List.of(), waits());
         };
-        if (owner.places.isEmpty() && (owner.heirs.isEmpty() || request.step() == Step.END)) { owners.remove(owner.id); } return owner.heirs.isEmpty() ? answer : new LockAnswer(answer.held(), answer.obstacle(), owner.heirs, answer.waits());
+        if (owner.places.isEmpty() && (owner.heirs.isEmpty() || request.step() == Step.END)) {
+            owners.remove(owner.id);
+        }
+        return owner.heirs.isEmpty()
+                ? answer
+                : new LockAnswer(answer.held(), answer.obstacle(), owner.heirs, answer.waits());
     }
 
     /** Waiters keep asking, so leases need no timer. */

@@ -1,10 +1,8 @@
 package io.partita.engine.partitions.lock;
 
-import java.util.IdentityHashMap;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.item.PrimaryKey;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
@@ -17,6 +15,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,29 +42,37 @@ public record LockRouter(LockHomes homes, BiFunction<Integer, LockRequest, LockA
         }
         return switch (request.step()) {
             case TRY, RECLAIM -> inOrder(request);
-case CHECK -> request.locks().stream().anyMatch(homes::isAnywhere) ? checkEach(request) : inOrder(request);
+            case CHECK -> request.locks().stream().anyMatch(homes::isAnywhere) ? checkEach(request) : inOrder(request);
             case AWAIT, POLL, INSIST -> await(request);
-            case RELEASE -> request.locks().stream().anyMatch(homes::isAnywhere) ? tellEach(named(request), home -> request) : release(request, shares(request));
-            case RENEW, END ->
-                tellEach(
-                        named(request),
-                        home -> request);
+            case RELEASE ->
+                request.locks().stream().anyMatch(homes::isAnywhere)
+                        ? tellEach(named(request), home -> request)
+                        : release(request, shares(request));
+            case RENEW, END -> tellEach(named(request), home -> request);
             case WAITS, FIND, INHERIT ->
-                throw StoreException.validation("Only a node may ask which owners wait or hold an item, and hand locks over");
+                throw StoreException.validation(
+                        "Only a node may ask which owners wait or hold an item, and hand locks over");
         };
     }
 
     private List<Integer> named(LockRequest request) {
-return homes.all().stream().filter(home -> request.homes().isEmpty() || request.homes().contains(home)).toList();
-}
+        return homes.all().stream()
+                .filter(home -> request.homes().isEmpty() || request.homes().contains(home))
+                .toList();
+    }
 
-private LockAnswer checkEach(LockRequest request) {
-int held = (int) request.locks().stream().takeWhile(lock -> {
-LockRequest one = request.with(Step.CHECK, List.of(lock));
-return homes.isAnywhere(lock) ? homes.ofTokens().current().stream().anyMatch(home -> askIfThere(home, one).held() == 1) : inOrder(one).held() == 1;
-}).count();
-return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obstacle.TAKEN);
-}
+    private LockAnswer checkEach(LockRequest request) {
+        int held = (int) request.locks().stream()
+                .takeWhile(lock -> {
+                    LockRequest one = request.with(Step.CHECK, List.of(lock));
+                    return homes.isAnywhere(lock)
+                            ? homes.ofTokens().current().stream()
+                                    .anyMatch(home -> askIfThere(home, one).held() == 1)
+                            : inOrder(one).held() == 1;
+                })
+                .count();
+        return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obstacle.TAKEN);
+    }
 
     /** Unlike the hash code of a value, that of its bytes is the same on every node. */
     static int homeOf(Lock row, TokenHomes homes) {
@@ -79,15 +86,19 @@ return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obst
     /** Returns what stands against a lock of which only the item is known. Each home is asked, because the item does not reveal its row. */
     Obstacle find(Lock lock) {
         LockRequest request = new LockRequest(Step.FIND, "a writer of an item", List.of(lock), List.of());
-        return homes.all().stream().map(home -> queues.apply(home, request).obstacle())
+        return homes.all().stream()
+                .map(home -> queues.apply(home, request).obstacle())
                 .filter(obstacle -> obstacle != Obstacle.NONE)
                 .findFirst()
                 .orElse(Obstacle.NONE);
     }
 
-    private Map<Integer, List<Lock>> shares(LockRequest request) { List<Lock> locks = request.locks();
+    private Map<Integer, List<Lock>> shares(LockRequest request) {
+        List<Lock> locks = request.locks();
         Map<Integer, List<Lock>> shares = new TreeMap<>();
-        for (int i = 0; i < locks.size(); i++) { Lock lock = locks.get(i); homes.of(lock, i + 1 < locks.size() ? locks.get(i + 1) : null, request.owner())
+        for (int i = 0; i < locks.size(); i++) {
+            Lock lock = locks.get(i);
+            homes.of(lock, i + 1 < locks.size() ? locks.get(i + 1) : null, request.owner())
                     .forEach(home -> shares.computeIfAbsent(home, first -> new ArrayList<>())
                             .add(lock));
         }
@@ -97,7 +108,8 @@ return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obst
     /** The owner keeps no lock after the first one that it lacks. So programs that lock in the same order have no deadlock. */
     private LockAnswer inOrder(LockRequest request) {
         List<Lock> locks = request.locks();
-        Map<Integer, List<Lock>> shares = shares(request); Map<Integer, List<Lock>> granted = new TreeMap<>();
+        Map<Integer, List<Lock>> shares = shares(request);
+        Map<Integer, List<Lock>> granted = new TreeMap<>();
         int held = locks.size();
         Obstacle obstacle = Obstacle.NONE;
         for (Map.Entry<Integer, List<Lock>> share : shares.entrySet()) {
@@ -112,7 +124,11 @@ return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obst
             }
         }
         if (request.step() == Step.TRY && held < locks.size()) {
-            Set<Lock> later = Set.copyOf(locks.subList(held, locks.size())); granted.replaceAll((home, own) -> own.stream().filter(later::contains).toList()); granted.values().removeIf(List::isEmpty); release(request, granted);
+            Set<Lock> later = Set.copyOf(locks.subList(held, locks.size()));
+            granted.replaceAll(
+                    (home, own) -> own.stream().filter(later::contains).toList());
+            granted.values().removeIf(List::isEmpty);
+            release(request, granted);
         }
         return new LockAnswer(held, obstacle, List.copyOf(shares.keySet()), List.of());
     }
@@ -138,22 +154,26 @@ return LockAnswer.of(held, held == request.locks().size() ? Obstacle.NONE : Obst
 
     private LockAnswer tellEach(Collection<Integer> told, IntFunction<LockRequest> requests) {
         IdentityHashMap<LockRequest, Set<Integer>> sent = new IdentityHashMap<>();
-int held = 0;
-for (int home : told) {
-LockRequest request = requests.apply(home);
-held += tell(home, request, sent.computeIfAbsent(request, first -> new HashSet<>()));
-}
-return LockAnswer.of(held, Obstacle.NONE);
-}
+        int held = 0;
+        for (int home : told) {
+            LockRequest request = requests.apply(home);
+            held += tell(home, request, sent.computeIfAbsent(request, first -> new HashSet<>()));
+        }
+        return LockAnswer.of(held, Obstacle.NONE);
+    }
 
-/** Also tells the replica sets to which locks of the owner have moved. Returns how many locks they have counted together. */
-private int tell(int home, LockRequest request, Set<Integer> told) {
-if (!told.add(home)) { return 0; }
-LockAnswer answer = askIfThere(home, request);
-int held = answer.held();
-for (int heir : answer.homes()) { held += tell(heir, request, told); }
-return held;
-}
+    /** Also tells the replica sets to which locks of the owner have moved. Returns how many locks they have counted together. */
+    private int tell(int home, LockRequest request, Set<Integer> told) {
+        if (!told.add(home)) {
+            return 0;
+        }
+        LockAnswer answer = askIfThere(home, request);
+        int held = answer.held();
+        for (int heir : answer.homes()) {
+            held += tell(heir, request, told);
+        }
+        return held;
+    }
 
     /** A replica set without a leader has no locks. */
     private LockAnswer askIfThere(int home, LockRequest request) {
@@ -176,7 +196,8 @@ return held;
 
     private Set<LockAnswer.Wait> waits(LockRequest request) {
         Set<LockAnswer.Wait> waits = new HashSet<>();
-        homes.all().forEach(home -> waits.addAll(
+        homes.all()
+                .forEach(home -> waits.addAll(
                         askIfThere(home, request.with(Step.WAITS, List.of())).waits()));
         return waits;
     }

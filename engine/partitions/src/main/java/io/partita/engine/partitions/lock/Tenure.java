@@ -1,12 +1,12 @@
 package io.partita.engine.partitions.lock;
 
-import org.jspecify.annotations.Nullable;
+import io.partita.engine.api.lock.Lock;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
-import io.partita.engine.api.lock.Lock;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.TokenHomes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The time in which one leader is responsible for the same locks.
@@ -14,30 +14,41 @@ import io.partita.engine.partitions.metadata.TokenHomes;
  * @param term in which this replica leads, or 0
  * @param rows null below feature level 6, where the hash of a row chooses the home of its lock
  */
-public record Tenure(int replicaSetId, long term, TokenHomes homes, @Nullable Catalogs rows) {
+public record Tenure(
+        int replicaSetId,
+        long term,
+        TokenHomes homes,
+        @Nullable Catalogs rows) {
     /** The only replica of one process never has a predecessor. */
     public static final Tenure ALONE = new Tenure(ClusterState.METADATA_SET_ID, 1, TokenHomes.INITIAL);
 
     /** @param own the copies that the replica has
- * @param ofNode all tables, as far as its node knows them */
-public record Catalogs(Catalog own, Catalog ofNode) {}
+     * @param ofNode all tables, as far as its node knows them */
+    public record Catalogs(Catalog own, Catalog ofNode) {}
 
-public Tenure(int replicaSetId, long term, TokenHomes homes) { this(replicaSetId, term, homes, null); }
+    public Tenure(int replicaSetId, long term, TokenHomes homes) {
+        this(replicaSetId, term, homes, null);
+    }
 
-boolean continues(Tenure earlier) {
-return term == earlier.term && (rows == null ? homes.epoch() == earlier.homes.epoch() : earlier.rows != null);
-}
+    boolean continues(Tenure earlier) {
+        return term == earlier.term && (rows == null ? homes.epoch() == earlier.homes.epoch() : earlier.rows != null);
+    }
 
-/** Whether the row of a lock lies in another replica set, or is frozen on its way there. */
-boolean isElsewhere(Lock lock) {
-Table table = rows == null ? null : rows.own.table(lock.table());
-if (rows == null || (table != null && table.isGatheredIn(replicaSetId))) { return false; }
-Partition partition = RowPlaces.partition(table == null ? rows.ofNode : rows.own, lock);
-return partition != null && (table == null || !partition.isServedBy(replicaSetId));
-}
+    /** Whether the row of a lock lies in another replica set, or is frozen on its way there. */
+    boolean isElsewhere(Lock lock) {
+        Table table = rows == null ? null : rows.own.table(lock.table());
+        if (rows == null || (table != null && table.isGatheredIn(replicaSetId))) {
+            return false;
+        }
+        Partition partition = RowPlaces.partition(table == null ? rows.ofNode : rows.own, lock);
+        return partition != null && (table == null || !partition.isServedBy(replicaSetId));
+    }
 
-/** The partition of a row by the replica's own catalog, or null. */
-@Nullable Partition partitionOf(Lock row) { return rows == null ? null : RowPlaces.partition(rows.own, row); }
+    /** The partition of a row by the replica's own catalog, or null. */
+    @Nullable
+    Partition partitionOf(Lock row) {
+        return rows == null ? null : RowPlaces.partition(rows.own, row);
+    }
 
     /** A router may learn of new homes earlier or later than this replica does. */
     boolean covers(Lock row) {

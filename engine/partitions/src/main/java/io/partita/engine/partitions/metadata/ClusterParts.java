@@ -37,7 +37,12 @@ final class ClusterParts {
             document.put("tokenEpoch", AttributeValue.of(homes.epoch()));
             document.put("tokenHomes", ids(homes.current()));
             document.put("earlierTokenHomes", ids(homes.earlier()));
-        } if (header.credentials().exist()) { document.put("credentialsVersion", AttributeValue.of(header.credentials().version())); document.put("credentials", AttributeValue.of(header.credentials().text())); }
+        }
+        if (header.credentials().exist()) {
+            document.put(
+                    "credentialsVersion", AttributeValue.of(header.credentials().version()));
+            document.put("credentials", AttributeValue.of(header.credentials().text()));
+        }
         return document;
     }
 
@@ -53,7 +58,10 @@ final class ClusterParts {
                                 document.integer("tokenEpoch"),
                                 ids(document, "tokenHomes"),
                                 ids(document, "earlierTokenHomes"))
-                        : TokenHomes.INITIAL, document.has("credentials") ? new SealedCredentials(document.number("credentialsVersion"), document.text("credentials")) : SealedCredentials.NONE);
+                        : TokenHomes.INITIAL,
+                document.has("credentials")
+                        ? new SealedCredentials(document.number("credentialsVersion"), document.text("credentials"))
+                        : SealedCredentials.NONE);
     }
 
     private static AttributeValue ids(List<Integer> ids) {

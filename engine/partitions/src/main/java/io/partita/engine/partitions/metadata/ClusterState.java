@@ -54,7 +54,8 @@ public final class ClusterState {
             int nextReplicaSetId,
             long nextTask,
             int featureLevel,
-            TokenHomes tokenHomes, SealedCredentials credentials) {
+            TokenHomes tokenHomes,
+            SealedCredentials credentials) {
         Header next() {
             return new Header(identity, version + 1, nextReplicaSetId, nextTask, featureLevel, tokenHomes, credentials);
         }
@@ -163,7 +164,8 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         next.featureLevel(),
-                        next.tokenHomes(), next.credentials()),
+                        next.tokenHomes(),
+                        next.credentials()),
                 nodes,
                 sets,
                 tasks);
@@ -178,7 +180,8 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         level,
-                        next.tokenHomes(), next.credentials()),
+                        next.tokenHomes(),
+                        next.credentials()),
                 nodes,
                 sets,
                 tasks);
@@ -197,20 +200,34 @@ public final class ClusterState {
                         next.nextReplicaSetId(),
                         next.nextTask(),
                         next.featureLevel(),
-                        homes, next.credentials()),
+                        homes,
+                        next.credentials()),
                 nodes,
                 sets,
                 tasks);
     }
 
-    public SealedCredentials credentials() { return header.credentials(); }
+    public SealedCredentials credentials() {
+        return header.credentials();
+    }
 
-public ClusterState withCredentials(SealedCredentials credentials) {
-Header next = header.next();
-return new ClusterState(new Header(next.identity(), next.version(), next.nextReplicaSetId(), next.nextTask(), next.featureLevel(), next.tokenHomes(), credentials), nodes, sets, tasks);
-}
+    public ClusterState withCredentials(SealedCredentials credentials) {
+        Header next = header.next();
+        return new ClusterState(
+                new Header(
+                        next.identity(),
+                        next.version(),
+                        next.nextReplicaSetId(),
+                        next.nextTask(),
+                        next.featureLevel(),
+                        next.tokenHomes(),
+                        credentials),
+                nodes,
+                sets,
+                tasks);
+    }
 
-/** Whether a replica set has ended. */
+    /** Whether a replica set has ended. */
     public boolean isRetired(int id) {
         ReplicaSetMembers set = sets.get(id);
         return set != null && set.state() == ReplicaSetMembers.State.RETIRED;
@@ -237,7 +254,8 @@ return new ClusterState(new Header(next.identity(), next.version(), next.nextRep
                         nextReplicaSetId,
                         next.nextTask(),
                         next.featureLevel(),
-                        next.tokenHomes(), next.credentials()),
+                        next.tokenHomes(),
+                        next.credentials()),
                 nodes,
                 all,
                 tasks);
@@ -256,7 +274,8 @@ return new ClusterState(new Header(next.identity(), next.version(), next.nextRep
                         next.nextReplicaSetId(),
                         nextTask,
                         next.featureLevel(),
-                        next.tokenHomes(), next.credentials()),
+                        next.tokenHomes(),
+                        next.credentials()),
                 nodes,
                 sets,
                 all);

@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.metadata;
 
-import java.util.Collection;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.catalog.Catalog;
@@ -8,6 +7,7 @@ import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Placement;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -152,7 +152,9 @@ public final class PlacementPolicy {
      * @throws StoreException UNAVAILABLE if no set takes partitions
      */
     public static Placement ofNewPartitions(ClusterState state, Catalog catalog) {
-        Map<Integer, Integer> hosted = countsOf(catalog.partitions().values().stream().filter(place -> !place.table().locality().isColocated()).toList());
+        Map<Integer, Integer> hosted = countsOf(catalog.partitions().values().stream()
+                .filter(place -> !place.table().locality().isColocated())
+                .toList());
         List<Integer> sets = state.sets().stream()
                 .filter(set ->
                         set.id() != ClusterState.METADATA_SET_ID && set.state() == ReplicaSetMembers.State.ACTIVE)
@@ -175,9 +177,12 @@ public final class PlacementPolicy {
 
     /** How many partitions each set hosts or is getting, of tables and of global indexes. */
     public static Map<Integer, Integer> partitionsByReplicaSet(Catalog catalog) {
-        return countsOf(catalog.partitions().values()); }
+        return countsOf(catalog.partitions().values());
+    }
 
-private static Map<Integer, Integer> countsOf(Collection<PartitionPlace> places) { Map<Integer, Integer> counts = new TreeMap<>(); for (PartitionPlace place : places) {
+    private static Map<Integer, Integer> countsOf(Collection<PartitionPlace> places) {
+        Map<Integer, Integer> counts = new TreeMap<>();
+        for (PartitionPlace place : places) {
             Partition partition = place.partition();
             counts.merge(partition.replicaSetId(), 1, Integer::sum);
             if (partition.relocation() != null) {

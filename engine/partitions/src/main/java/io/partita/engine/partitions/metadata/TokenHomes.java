@@ -32,7 +32,6 @@ public record TokenHomes(int epoch, List<Integer> current, List<Integer> earlier
         return earlier.isEmpty() || choose(earlier, token) == of(token) ? null : choose(earlier, token);
     }
 
-    
     private static int choose(List<Integer> homes, String token) {
         return homes.get(DatabaseHome.positionOf(token, homes.size()));
     }

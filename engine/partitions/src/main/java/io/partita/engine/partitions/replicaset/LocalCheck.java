@@ -42,7 +42,8 @@ final class LocalCheck {
 
     boolean passes() {
         // A source may finish a transaction, whose entries a colocated index gets at once.
-return check.sources().stream().allMatch(this::isCurrent) && check.reads().stream().allMatch(this::isCurrent);
+        return check.sources().stream().allMatch(this::isCurrent)
+                && check.reads().stream().allMatch(this::isCurrent);
     }
 
     private boolean isCurrent(ReadCheck.Read read) {

@@ -447,20 +447,22 @@ public final class LocalReplicaSet implements ReplicaSet {
         return locks.answer(request);
     }
 
-@Override
-public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
-LockAnswer answer = lock(request);
-Replica now = replica.get();
-List<@Nullable Item> rows = new ArrayList<>(storageKeys.size());
-int bytes = 0;
-for (byte[] key : storageKeys) {
-if (answer.obstacle() != LockAnswer.Obstacle.NONE || now.prepared().get(key) != null) { return new LocksWithRows(answer, List.of()); }
-Item row = get(now, key, null, true);
-rows.add(row);
-bytes += row == null ? 0 : row.sizeBytes();
-}
-return new LocksWithRows(answer, bytes > LocksWithRows.MOST_BYTES ? List.of() : rows);
-}
+    @Override
+    public LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys) {
+        LockAnswer answer = lock(request);
+        Replica now = replica.get();
+        List<@Nullable Item> rows = new ArrayList<>(storageKeys.size());
+        int bytes = 0;
+        for (byte[] key : storageKeys) {
+            if (answer.obstacle() != LockAnswer.Obstacle.NONE || now.prepared().get(key) != null) {
+                return new LocksWithRows(answer, List.of());
+            }
+            Item row = get(now, key, null, true);
+            rows.add(row);
+            bytes += row == null ? 0 : row.sizeBytes();
+        }
+        return new LocksWithRows(answer, bytes > LocksWithRows.MOST_BYTES ? List.of() : rows);
+    }
 
     @Override
     public void endTransactions(int id) {

@@ -1,9 +1,10 @@
 package io.partita.engine.partitions.replicaset;
 
-import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.lock.LockAnswer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The answer to a request for locks, with their rows as the leader has them after the grant.
  *
@@ -11,5 +12,5 @@ import java.util.List;
  */
 public record LocksWithRows(LockAnswer locks, List<@Nullable Item> rows) {
 
-static final int MOST_BYTES = 64 << 10;
+    static final int MOST_BYTES = 64 << 10;
 }

@@ -76,8 +76,8 @@ public interface ReplicaSet extends SetReads {
     /** Asks the queues of locks that the leader keeps in memory. */
     LockAnswer lock(LockRequest request);
 
-/** Also reads rows, without a read barrier. It needs feature level 6. */
-LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys);
+    /** Also reads rows, without a read barrier. It needs feature level 6. */
+    LocksWithRows lockAndRead(LockRequest request, List<byte[]> storageKeys);
 
     /**
      * Does a step of a view. {@link Pending#get} may be called at once, and has to be, except to resume, renew or release.

@@ -1,10 +1,5 @@
 package io.partita.engine.partitions.routing;
 
-import java.util.ArrayList;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import io.partita.engine.partitions.keyspace.Keyspace;
-import java.util.Collection;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.error.ErrorCode;
@@ -15,16 +10,21 @@ import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
 import io.partita.engine.partitions.keyspace.KeyRange;
+import io.partita.engine.partitions.keyspace.Keyspace;
 import io.partita.engine.partitions.partition.pages.BucketMerge;
 import io.partita.engine.partitions.partition.pages.PageRequest;
 import io.partita.engine.partitions.partition.pages.PartialPage;
 import io.partita.engine.partitions.replicaset.SetReads;
 import io.partita.engine.storage.OrderedStore;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -68,26 +68,33 @@ final class BucketReads {
             }
         }
         try {
-return merged(bySet());
-} catch (StoreException failure) {
-if (failure.code() != ErrorCode.MOVED || !(sets.apply(replicaSetId) instanceof SnapshotReads)) { throw failure; }
-return merged(request.ranges().stream().map(List::of).toList());
-}
-}
+            return merged(bySet());
+        } catch (StoreException failure) {
+            if (failure.code() != ErrorCode.MOVED || !(sets.apply(replicaSetId) instanceof SnapshotReads)) {
+                throw failure;
+            }
+            return merged(request.ranges().stream().map(List::of).toList());
+        }
+    }
 
-private PartialPage merged(Collection<List<KeyRange>> groups) {
-return BucketMerge.page(request, null, () -> groups.stream().map(BucketWalk::new).toArray(BucketWalk[]::new));
-}
+    private PartialPage merged(Collection<List<KeyRange>> groups) {
+        return BucketMerge.page(
+                request, null, () -> groups.stream().map(BucketWalk::new).toArray(BucketWalk[]::new));
+    }
 
-/** Groups the stretches of buckets by their replica sets. One that lies in several sets stays by itself. */
-private Collection<List<KeyRange>> bySet() {
-Map<Object, List<KeyRange>> groups = new LinkedHashMap<>();
-for (KeyRange range : request.ranges()) {
-List<Integer> hosts = partitionsOf(range).stream().map(Partition::replicaSetId).distinct().toList();
-groups.computeIfAbsent(hosts.size() == 1 ? hosts : range, first -> new ArrayList<>()).add(range);
-}
-return groups.values();
-}
+    /** Groups the stretches of buckets by their replica sets. One that lies in several sets stays by itself. */
+    private Collection<List<KeyRange>> bySet() {
+        Map<Object, List<KeyRange>> groups = new LinkedHashMap<>();
+        for (KeyRange range : request.ranges()) {
+            List<Integer> hosts = partitionsOf(range).stream()
+                    .map(Partition::replicaSetId)
+                    .distinct()
+                    .toList();
+            groups.computeIfAbsent(hosts.size() == 1 ? hosts : range, first -> new ArrayList<>())
+                    .add(range);
+        }
+        return groups.values();
+    }
 
     private boolean isAllIn(int replicaSetId) {
         List<Partition> partitions = request.ranges().size() == 1 ? partitionsOf(request.range()) : map.partitions();
@@ -107,14 +114,19 @@ return groups.values();
     private final class BucketWalk implements OrderedStore.Entries {
         private final Deque<Partition> partitions = new ArrayDeque<>();
         private final boolean isMerged;
-private List<KeyRange> rest;
+        private List<KeyRange> rest;
         private Iterator<Item> portion = Collections.emptyIterator();
         private @Nullable Item entry;
 
         /** The first portion, until it is taken. */
         private @Nullable Pending<PartialPage> first;
 
-        BucketWalk(List<KeyRange> ranges) { this.rest = ranges; this.isMerged = ranges.size() > 1; partitionsOf(ranges.get(0)).stream().limit(isMerged ? 1 : Long.MAX_VALUE).forEach(request.descending() ? partitions::addFirst : partitions::addLast);
+        BucketWalk(List<KeyRange> ranges) {
+            this.rest = ranges;
+            this.isMerged = ranges.size() > 1;
+            partitionsOf(ranges.get(0)).stream()
+                    .limit(isMerged ? 1 : Long.MAX_VALUE)
+                    .forEach(request.descending() ? partitions::addFirst : partitions::addLast);
             this.first = begin(partitions.getFirst());
         }
 
@@ -129,9 +141,14 @@ private List<KeyRange> rest;
         }
 
         private Pending<PartialPage> begin(Partition partition) {
-            List<KeyRange> ranges = isMerged ? rest : List.of(rest.get(0).intersection(request.keyspace().range(partition.range())));
+            List<KeyRange> ranges = isMerged
+                    ? rest
+                    : List.of(rest.get(0).intersection(request.keyspace().range(partition.range())));
             PageRequest.Bounds bounds = new PageRequest.Bounds(
-                    (int) Math.min(request.bounds().entries(), (long) ranges.size() * (request.bounds().entries() / KeySchema.BUCKETS + SPARE_ENTRIES)), ranges.size() * PORTION_BYTES);
+                    (int) Math.min(
+                            request.bounds().entries(),
+                            (long) ranges.size() * (request.bounds().entries() / KeySchema.BUCKETS + SPARE_ENTRIES)),
+                    ranges.size() * PORTION_BYTES);
             return sets.apply(partition.replicaSetId())
                     .beginRead(
                             new PageRequest(request.keyspace(), ranges, request.descending(), STORED, bounds), strong);
@@ -139,17 +156,25 @@ private List<KeyRange> rest;
 
         private void take(PartialPage page) {
             portion = page.items().iterator();
-            if (page.lastKey() == null) { partitions.removeFirst(); return; }
-rest = rest.stream().map(range -> after(page.lastKey(), range)).filter(range -> !range.isEmpty()).toList();
-if (rest.isEmpty()) { partitions.clear(); }
-}
+            if (page.lastKey() == null) {
+                partitions.removeFirst();
+                return;
+            }
+            rest = rest.stream()
+                    .map(range -> after(page.lastKey(), range))
+                    .filter(range -> !range.isEmpty())
+                    .toList();
+            if (rest.isEmpty()) {
+                partitions.clear();
+            }
+        }
 
-/** A merge has come to the same key in each bucket. */
-private KeyRange after(Item last, KeyRange range) {
-byte[] key = keyOf(last);
-System.arraycopy(range.from(), 0, key, 0, isMerged ? Keyspace.KEY_AT : 0);
-return range.behind(key, request.descending());
-}
+        /** A merge has come to the same key in each bucket. */
+        private KeyRange after(Item last, KeyRange range) {
+            byte[] key = keyOf(last);
+            System.arraycopy(range.from(), 0, key, 0, isMerged ? Keyspace.KEY_AT : 0);
+            return range.behind(key, request.descending());
+        }
 
         private byte[] keyOf(Item item) {
             return Objects.requireNonNull(request.keyspace().keyOf(item));

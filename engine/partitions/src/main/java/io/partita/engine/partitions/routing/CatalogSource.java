@@ -1,7 +1,7 @@
 package io.partita.engine.partitions.routing;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.metadata.FeatureLevel;
 import java.time.Duration;
@@ -83,6 +83,8 @@ public interface CatalogSource {
         return featureLevel() >= FeatureLevel.COMMIT_TIMES;
     }
 
-/** Does what {@link CatalogWatch#homeOf} says. */
-default DatabaseHome homeOf(String table) { return DatabaseHome.NONE; }
+    /** Does what {@link CatalogWatch#homeOf} says. */
+    default DatabaseHome homeOf(String table) {
+        return DatabaseHome.NONE;
+    }
 }

@@ -1,11 +1,11 @@
 package io.partita.engine.partitions.routing;
 
-import io.partita.engine.api.lock.GrantedRows;
 import io.partita.engine.api.DirectTable;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.item.PrimaryKey;
+import io.partita.engine.api.lock.GrantedRows;
 import io.partita.engine.api.request.BatchGetRequest;
 import io.partita.engine.api.request.BatchGetResponse;
 import io.partita.engine.api.request.Consumed;
@@ -51,15 +51,20 @@ final class ItemReads {
         Table table = snapshots.table(request.table(), request.snapshot());
         byte[] storageKey = storageKey(table, request);
         SetReads set = reads.apply(replicaSetId(table, storageKey));
-List<@Nullable Item> granted = granted(set, List.of(storageKey), request.snapshot());
-return response(request, granted == null ? set.get(storageKey, isStrong(request.consistent(), request.snapshot())) : granted.get(0));
-}
+        List<@Nullable Item> granted = granted(set, List.of(storageKey), request.snapshot());
+        return response(
+                request,
+                granted == null
+                        ? set.get(storageKey, isStrong(request.consistent(), request.snapshot()))
+                        : granted.get(0));
+    }
 
-/** The rows if they have come with their locks, or null. */
-private static @Nullable List<@Nullable Item> granted(SetReads set, List<byte[]> storageKeys, @Nullable Snapshot snapshot) {
-GrantedRows rows = snapshot == null ? GrantedRows.current() : null;
-return rows == null ? null : rows.take(storageKeys, () -> set.getEach(storageKeys, true));
-}
+    /** The rows if they have come with their locks, or null. */
+    private static @Nullable List<@Nullable Item> granted(
+            SetReads set, List<byte[]> storageKeys, @Nullable Snapshot snapshot) {
+        GrantedRows rows = snapshot == null ? GrantedRows.current() : null;
+        return rows == null ? null : rows.take(storageKeys, () -> set.getEach(storageKeys, true));
+    }
 
     /** Resolves a table of a store of one process, or returns null if there is none of that name. */
     @Nullable
@@ -132,7 +137,12 @@ return rows == null ? null : rows.take(storageKeys, () -> set.getEach(storageKey
                 return fromSeveralSets(request, table, storageKeys, reads);
             }
         }
-        List<@Nullable Item> granted = granted(reads.apply(first), storageKeys, request.snapshot()); return answer(request, granted != null ? granted : reads.apply(first).getEach(storageKeys, isStrong(request.consistent(), request.snapshot())));
+        List<@Nullable Item> granted = granted(reads.apply(first), storageKeys, request.snapshot());
+        return answer(
+                request,
+                granted != null
+                        ? granted
+                        : reads.apply(first).getEach(storageKeys, isStrong(request.consistent(), request.snapshot())));
     }
 
     private BatchGetResponse fromSeveralSets(

@@ -40,6 +40,8 @@ public record PublishedTables(CatalogSource all) implements CatalogSource {
         return all.featureLevel();
     }
 
-@Override
-public DatabaseHome homeOf(String table) { return all.homeOf(table); }
+    @Override
+    public DatabaseHome homeOf(String table) {
+        return all.homeOf(table);
+    }
 }

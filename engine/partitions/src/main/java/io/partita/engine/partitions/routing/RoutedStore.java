@@ -43,7 +43,6 @@ import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.lock.ItemBridge;
-import io.partita.engine.partitions.lock.LockRouter;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
 import io.partita.engine.partitions.transaction.Coordinator;
 import java.time.Duration;
@@ -107,7 +106,8 @@ public final class RoutedStore implements ItemStore {
                         drafts.tables, sets, coordinator, new RangeValidation(named, snapshots, pageReads)),
                 watch,
                 coordinator.isAlone());
-        this.locks = new RoutedLocks(named, sets, coordinator, this, table -> tables.mayHaveItems(table, coordinator.isAlone()));
+        this.locks = new RoutedLocks(
+                named, sets, coordinator, this, table -> tables.mayHaveItems(table, coordinator.isAlone()));
     }
 
     @Override
@@ -247,8 +247,6 @@ public final class RoutedStore implements ItemStore {
     public DraftAnswer draft(DraftRequest request) {
         return drafts.answer(request);
     }
-
-    
 
     @Override
     public boolean settle(RequestToken token) {

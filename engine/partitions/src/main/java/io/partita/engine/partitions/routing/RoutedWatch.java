@@ -1,10 +1,10 @@
 package io.partita.engine.partitions.routing;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.CatalogWatch;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.catalog.Index;
 import io.partita.engine.partitions.catalog.Table;
@@ -84,6 +84,8 @@ record RoutedWatch(CatalogSource source, CatalogChanges changes) implements Cata
         }
     }
 
-@Override
-public DatabaseHome homeOf(String table) { return source.homeOf(table); }
+    @Override
+    public DatabaseHome homeOf(String table) {
+        return source.homeOf(table);
+    }
 }

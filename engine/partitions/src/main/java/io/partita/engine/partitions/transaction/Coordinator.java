@@ -35,8 +35,8 @@ public final class Coordinator {
     /** Each attempt passes the fence of another replica set. */
     private static final int MOST_ATTEMPTS = 5;
 
-/** A commit of more items in one replica set is cut into pieces, so that other writes get their turn. */
-private static final int MOST_OF_ONE_ENTRY = 2_000;
+    /** A commit of more items in one replica set is cut into pieces, so that other writes get their turn. */
+    private static final int MOST_OF_ONE_ENTRY = 2_000;
 
     /** A store of one process, and a cluster that is not told otherwise. */
     private static final ClusterState CURRENT = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.CURRENT);
@@ -206,8 +206,16 @@ private static final int MOST_OF_ONE_ENTRY = 2_000;
         }
         Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
         Map<Integer, SetWrites> shares = SetWrites.of(parts);
-if (shares.size() == 1 && guards.ranges().isEmpty() && parts.size() > Participants.PIECE_ITEMS && parts.size() <= MOST_OF_ONE_ENTRY && cluster.get().featureLevel() >= FeatureLevel.RUNS && shares.values().iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1) { return writeTogether(parts, home); }
-shares.forEach((replicaSetId, writes) -> pieces.put(replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
+        if (shares.size() == 1
+                && guards.ranges().isEmpty()
+                && parts.size() > Participants.PIECE_ITEMS
+                && parts.size() <= MOST_OF_ONE_ENTRY
+                && cluster.get().featureLevel() >= FeatureLevel.RUNS
+                && shares.values().iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1) {
+            return writeTogether(parts, home);
+        }
+        shares.forEach((replicaSetId, writes) ->
+                pieces.put(replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
         if (guards.ranges().isEmpty()
                 && pieces.values().stream().mapToInt(List::size).sum() == 1) {
             return writeTogether(parts, home);

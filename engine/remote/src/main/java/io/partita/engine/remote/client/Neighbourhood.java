@@ -1,6 +1,5 @@
 package io.partita.engine.remote.client;
 
-import org.jspecify.annotations.Nullable;
 import io.partita.engine.api.network.HostAndPort;
 import io.partita.engine.remote.client.Introduction.NodeLocation;
 import java.net.URI;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes that are known, those first that are to be asked first: of the own zone, then those that were named. For one writer at a time. */
 final class Neighbourhood {
@@ -28,7 +28,7 @@ final class Neighbourhood {
     private final Map<NodeClient, HostAndPort> aliases = new HashMap<>();
 
     private volatile List<NodeClient> order;
-private volatile Map<String, NodeClient> byOwnAddress = Map.of();
+    private volatile Map<String, NodeClient> byOwnAddress = Map.of();
 
     Neighbourhood(String zone, List<NodeClient> named) {
         this.zone = zone;
@@ -77,14 +77,22 @@ private volatile Map<String, NodeClient> byOwnAddress = Map.of();
             }
             all().stream().filter(node -> isAt(node, address)).forEach(node -> zones.put(node, other.zone()));
         }
-        order = sorted(); Map<String, NodeClient> addressed = new HashMap<>(); found.forEach((address, node) -> addressed.put(address.toString(), node)); aliases.forEach((node, address) -> addressed.merge(address.toString(), node, (one, other) -> named.contains(one) ? one : other)); byOwnAddress = addressed;
+        order = sorted();
+        Map<String, NodeClient> addressed = new HashMap<>();
+        found.forEach((address, node) -> addressed.put(address.toString(), node));
+        aliases.forEach((node, address) ->
+                addressed.merge(address.toString(), node, (one, other) -> named.contains(one) ? one : other));
+        byOwnAddress = addressed;
         return made;
     }
 
     /** The node that gives itself an address, or null. A client that has named its zone keeps its sessions there. */
-@Nullable NodeClient forSessions(String address) { return zone.isEmpty() ? byOwnAddress.get(address) : null; }
+    @Nullable
+    NodeClient forSessions(String address) {
+        return zone.isEmpty() ? byOwnAddress.get(address) : null;
+    }
 
-private boolean isNamed(HostAndPort address) {
+    private boolean isNamed(HostAndPort address) {
         return aliases.containsValue(address) || named.stream().anyMatch(node -> isAt(node, address));
     }
 

@@ -1,6 +1,5 @@
 package io.partita.engine.remote.client;
 
-import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.endpoint.Cluster;
 import io.partita.engine.api.endpoint.Patience;
@@ -9,6 +8,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.pace.GrowingPause;
 import io.partita.engine.api.request.Page;
 import io.partita.engine.api.session.SessionLink;
+import io.partita.engine.api.table.DatabaseHome;
 import io.partita.engine.remote.error.FailedAttempt;
 import io.partita.engine.remote.http.NodeChoice;
 import java.time.Duration;
@@ -56,7 +56,7 @@ public final class Nodes implements AutoCloseable {
     private final Patience patience;
     private final AttemptWatch attempts;
     private final RetryBudgets budgets;
-private final KnownHomes homes;
+    private final KnownHomes homes;
     private final LongSupplier nanoTime;
     private final HeardChanges catalogChanges = new HeardChanges();
     private final AtomicBoolean closed = new AtomicBoolean();
@@ -78,7 +78,8 @@ private final KnownHomes homes;
         this.disconnect = disconnect;
         this.patience = patience;
         this.attempts = attempts;
-        this.homes = new KnownHomes(neighbourhood, nanoTime); this.budgets = new RetryBudgets(nanoTime);
+        this.homes = new KnownHomes(neighbourhood, nanoTime);
+        this.budgets = new RetryBudgets(nanoTime);
         this.nanoTime = nanoTime;
     }
 
@@ -135,50 +136,64 @@ private final KnownHomes homes;
 
     /** Opens a session, as {@link io.partita.engine.api.session.SessionDialler} says. There is none behind a proxy. */
     public @Nullable SessionLink dial(String protocol, String tablePrefix) {
-Function<NodeClient, @Nullable SessionLink> opening = node -> handshake(node, protocol, tablePrefix, () -> isPreferred(node, tablePrefix));
-NodeClient leader = homes.leaderOf(tablePrefix);
-if (leader != null && takesSessions(leader)) {
-SessionLink link = atOnce(leader, opening);
-if (link != null) { return link; }
-homes.refused(leader);
-}
-return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO).make(opening);
-}
+        Function<NodeClient, @Nullable SessionLink> opening =
+                node -> handshake(node, protocol, tablePrefix, () -> isPreferred(node, tablePrefix));
+        NodeClient leader = homes.leaderOf(tablePrefix);
+        if (leader != null && takesSessions(leader)) {
+            SessionLink link = atOnce(leader, opening);
+            if (link != null) {
+                return link;
+            }
+            homes.refused(leader);
+        }
+        return new RetriedCall(new RetryBudgets.Scope("", CallEffect.READ), Duration.ZERO).make(opening);
+    }
 
-/** Works as {@link io.partita.engine.api.session.SessionDialler#prefer} says. */
-public void prefer(String tablePrefix, DatabaseHome home) { homes.learn(tablePrefix, home); }
+    /** Works as {@link io.partita.engine.api.session.SessionDialler#prefer} says. */
+    public void prefer(String tablePrefix, DatabaseHome home) {
+        homes.learn(tablePrefix, home);
+    }
 
-private boolean takesSessions(NodeClient leader) { return leader.liveness().isWanted(AVOIDANCE.toNanos()) && !homes.hasRefused(leader); }
+    private boolean takesSessions(NodeClient leader) {
+        return leader.liveness().isWanted(AVOIDANCE.toNanos()) && !homes.hasRefused(leader);
+    }
 
-/** A leader that has no room for more sessions keeps those that it has. */
-private boolean isPreferred(NodeClient node, String tablePrefix) {
-NodeClient leader = homes.leaderOf(tablePrefix);
-if (leader != null && leader.liveness().equals(node.liveness()) && leader.liveness().isWanted(AVOIDANCE.toNanos())) { return true; }
-return (leader == null || !takesSessions(leader)) && isFirst(node);
-}
+    /** A leader that has no room for more sessions keeps those that it has. */
+    private boolean isPreferred(NodeClient node, String tablePrefix) {
+        NodeClient leader = homes.leaderOf(tablePrefix);
+        if (leader != null
+                && leader.liveness().equals(node.liveness())
+                && leader.liveness().isWanted(AVOIDANCE.toNanos())) {
+            return true;
+        }
+        return (leader == null || !takesSessions(leader)) && isFirst(node);
+    }
 
-/** Makes one attempt at one node, and returns null if that fails. */
-private @Nullable SessionLink atOnce(NodeClient node, Function<NodeClient, @Nullable SessionLink> opening) {
-try {
-return new RetriedCall(node).make(opening);
-} catch (StoreException unreachable) {
-CallLimit.current().check();
-return null;
-}
-}
+    /** Makes one attempt at one node, and returns null if that fails. */
+    private @Nullable SessionLink atOnce(NodeClient node, Function<NodeClient, @Nullable SessionLink> opening) {
+        try {
+            return new RetriedCall(node).make(opening);
+        } catch (StoreException unreachable) {
+            CallLimit.current().check();
+            return null;
+        }
+    }
 
     /** Asks each node once, until one gives a session of a protocol and none of a newer one. */
     public @Nullable SessionLink dialOlder(String protocol, String newer, String tablePrefix) {
         List<NodeClient> all = neighbourhood.order();
         for (NodeClient each : all) {
             BooleanSupplier isWanted = () -> all.size() == 1 || each.liveness().isWanted(AVOIDANCE.toNanos());
-            SessionLink link = !isWanted.getAsBoolean() ? null : atOnce(each, node -> {
-                            try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
-                                return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
-                            }
-                        });
-                if (link != null) {
-                    return link; }
+            SessionLink link = !isWanted.getAsBoolean()
+                    ? null
+                    : atOnce(each, node -> {
+                        try (SessionLink ofNewer = handshake(node, newer, tablePrefix, isWanted)) {
+                            return ofNewer == null ? handshake(node, protocol, tablePrefix, isWanted) : null;
+                        }
+                    });
+            if (link != null) {
+                return link;
+            }
         }
         return null;
     }

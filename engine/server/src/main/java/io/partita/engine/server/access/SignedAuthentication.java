@@ -1,8 +1,7 @@
 package io.partita.engine.server.access;
 
-import java.util.function.Supplier;
-import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.server.error.ErrorType;
 import io.partita.engine.server.error.ServiceException;
 import io.partita.engine.server.http.HttpCall;
@@ -16,13 +15,14 @@ import io.partita.engine.server.signature.SignedRequest;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets in who signs with the key of a user, to do what the user's policies allow. Safe for many threads. */
 public final class SignedAuthentication implements Authentication {
     private final LiveIdentities identities;
     private final InstantSource clock;
-private final Supplier<@Nullable String> doubt;
+    private final Supplier<@Nullable String> doubt;
     private final SignatureVerifier verifier;
 
     /** The driver signs for some region, unless it is told which one the server has. */
@@ -35,10 +35,14 @@ private final Supplier<@Nullable String> doubt;
      *
      * @param region for which requests must be signed, or null if any will do
      */
-    public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region) { this(identities, clock, region, () -> null); }
+    public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region) {
+        this(identities, clock, region, () -> null);
+    }
 
-/** @param doubt says why the users may be out of date, or null. Nobody gets in meanwhile, and clients turn to another node */
-public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nullable String region, Supplier<@Nullable String> doubt) { this.doubt = doubt;
+    /** @param doubt says why the users may be out of date, or null. Nobody gets in meanwhile, and clients turn to another node */
+    public SignedAuthentication(
+            LiveIdentities identities, InstantSource clock, @Nullable String region, Supplier<@Nullable String> doubt) {
+        this.doubt = doubt;
         this.identities = identities;
         this.clock = clock;
         this.verifier = new SignatureVerifier(identities, clock, region);
@@ -47,7 +51,8 @@ public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nul
     }
 
     @Override
-    public Caller authenticate(HttpCall call) { requireCurrent();
+    public Caller authenticate(HttpCall call) {
+        requireCurrent();
 
         SignatureVerifier suitable =
                 Endpoint.isOfScaling(call) ? ofScaling : Endpoint.isOfDriver(call) ? ofDriver : verifier;
@@ -56,12 +61,14 @@ public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nul
 
     /** Each state of the credentials has its own keys, so a session that begins after a change shares nothing with earlier ones. */
     @Override
-    public Admission admit(HttpCall call) { requireCurrent();
+    public Admission admit(HttpCall call) {
+        requireCurrent();
         return admission(ofDriver.verify(signedRequest(call)).key(), call.peer());
     }
 
     @Override
-    public @Nullable Claim claim(String keyId, InetSocketAddress peer) { requireCurrent();
+    public @Nullable Claim claim(String keyId, InetSocketAddress peer) {
+        requireCurrent();
         AccessKey key = identities.find(keyId);
         return key == null || !key.isStill(key, clock.instant())
                 ? null
@@ -74,7 +81,8 @@ public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nul
     }
 
     private Caller caller(@Nullable AccessKey key, InetSocketAddress peer) {
-        requireCurrent(); Permissions permissions = key == null ? null : identities.permissions(key.userName());
+        requireCurrent();
+        Permissions permissions = key == null ? null : identities.permissions(key.userName());
         if (permissions == null) {
             // The key or its user has ended since the signature was verified.
             throw new ServiceException(
@@ -84,11 +92,14 @@ public SignedAuthentication(LiveIdentities identities, InstantSource clock, @Nul
     }
 
     private void requireCurrent() {
-String cause = doubt.get();
-if (cause != null) { throw ServiceException.of(new StoreException(ErrorCode.UNAVAILABLE, "This node admits no client: " + cause)); }
-}
+        String cause = doubt.get();
+        if (cause != null) {
+            throw ServiceException.of(
+                    new StoreException(ErrorCode.UNAVAILABLE, "This node admits no client: " + cause));
+        }
+    }
 
-static SignedRequest signedRequest(HttpCall call) {
+    static SignedRequest signedRequest(HttpCall call) {
         String target = call.target();
         int question = target.indexOf('?');
         return new SignedRequest(

@@ -31,8 +31,8 @@ public final class CredentialsFile {
     private static final String KEY_FILE = "credentials.key";
     private static final String LOCK = "credentials.lock";
     private static final String SCOPE = "server.scope";
-private static final String CLUSTER = "cluster.properties";
-private static final String FORMER = "credentials.former";
+    private static final String CLUSTER = "cluster.properties";
+    private static final String FORMER = "credentials.former";
 
     /** Threads of one process cannot wait for each other at a lock of a file. */
     private static final Object ONE_IN_THIS_PROCESS = new Object();
@@ -80,20 +80,21 @@ private static final String FORMER = "credentials.former";
                     + " yet; create the first user: partita user create NAME --policy full-access");
         }
         PrivateFiles.checkFolder(folder);
-        return open(PrivateFiles.read(path()), path().toString()); }
+        return open(PrivateFiles.read(path()), path().toString());
+    }
 
-/**
- * Decrypts credentials with the key of this folder.
- *
- * @param name where they are from, for messages
- */
-public Identities open(byte[] sealed, String name) throws IOException { byte[] content = SealedBytes.open(sealed, key.load(), name);
+    /**
+     * Decrypts credentials with the key of this folder.
+     *
+     * @param name where they are from, for messages
+     */
+    public Identities open(byte[] sealed, String name) throws IOException {
+        byte[] content = SealedBytes.open(sealed, key.load(), name);
         try {
             return IdentitiesReader.read(content);
         } catch (IOException | DateTimeException | PolicyException unreadable) {
             throw new IdentityException(
-                    name + " comes from a newer version of Partita: " + unreadable.getMessage()
-                            + "; run that version",
+                    name + " comes from a newer version of Partita: " + unreadable.getMessage() + "; run that version",
                     unreadable);
         }
     }
@@ -157,19 +158,25 @@ public Identities open(byte[] sealed, String name) throws IOException { byte[] c
         }
     }
 
-    public byte[] seal(Identities identities) throws IOException { return SealedBytes.seal(IdentitiesJson.write(identities), key.load(), random); }
+    public byte[] seal(Identities identities) throws IOException {
+        return SealedBytes.seal(IdentitiesJson.write(identities), key.load(), random);
+    }
 
-/** The file that says how to reach the cluster which keeps these credentials. It is absent if none does. */
-public Path cluster() { return folder.resolve(CLUSTER); }
+    /** The file that says how to reach the cluster which keeps these credentials. It is absent if none does. */
+    public Path cluster() {
+        return folder.resolve(CLUSTER);
+    }
 
-/** Makes this folder a copy of a cluster's credentials. The users that it has had before stay in another file. */
-public void follow(String contact, byte[] sealed) throws IOException {
-if (exists() && !Files.exists(cluster())) { PrivateFiles.replace(folder.resolve(FORMER), PrivateFiles.read(path())); }
-write(CLUSTER, contact);
-PrivateFiles.replace(path(), sealed);
-}
+    /** Makes this folder a copy of a cluster's credentials. The users that it has had before stay in another file. */
+    public void follow(String contact, byte[] sealed) throws IOException {
+        if (exists() && !Files.exists(cluster())) {
+            PrivateFiles.replace(folder.resolve(FORMER), PrivateFiles.read(path()));
+        }
+        write(CLUSTER, contact);
+        PrivateFiles.replace(path(), sealed);
+    }
 
-/** What changes when the file does, or null if there is none. */
+    /** What changes when the file does, or null if there is none. */
     @Nullable
     Stamp stamp() throws IOException {
         try {

@@ -46,9 +46,10 @@ public final class LiveIdentities implements AccessKeys {
     /** The stamp is taken first: a change while the file is read is noticed the next time. */
     private static State load(CredentialsFile file, String account) throws IOException {
         Stamp stamp = file.stamp();
-        return stateOf(file.read(), account, stamp); }
+        return stateOf(file.read(), account, stamp);
+    }
 
-private static State stateOf(Identities identities, String account, @Nullable Stamp stamp) {
+    private static State stateOf(Identities identities, String account, @Nullable Stamp stamp) {
         Map<String, AccessKey> keys = new HashMap<>();
         Map<String, Permissions> permissions = new HashMap<>();
         for (User user : identities.users().values()) {
@@ -80,9 +81,11 @@ private static State stateOf(Identities identities, String account, @Nullable St
     }
 
     /** Puts the users of a cluster in force. The caller no longer refreshes. */
-public void replace(Identities identities) { state = stateOf(identities, account, null); }
+    public void replace(Identities identities) {
+        state = stateOf(identities, account, null);
+    }
 
-@Override
+    @Override
     public @Nullable AccessKey find(String accessKeyId) {
         return state.keys().get(accessKeyId);
     }

@@ -1,8 +1,8 @@
 package io.partita.engine.server.session;
 
-import io.partita.engine.api.error.StoreException;
-import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.ItemStore;
+import io.partita.engine.api.error.ErrorCode;
+import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.scope.Databases;
 import io.partita.engine.api.session.CurrentUser;
 import io.partita.engine.api.session.Handshake;
@@ -112,8 +112,12 @@ public final class SessionEntrance implements Upgrades, SessionHost, AutoCloseab
 
     @Override
     public @Nullable KeyHolder find(String keyId, InetSocketAddress peer) {
-        try { Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
-        return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password()); } catch (ServiceException outOfDate) { throw new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(outOfDate.getMessage()), outOfDate); }
+        try {
+            Authentication.Claim claim = endpoints.authentication().claim(keyId, peer);
+            return claim == null ? null : new KeyHolder(new AdmittedUser(claim.admission(), peer), claim.password());
+        } catch (ServiceException outOfDate) {
+            throw new StoreException(ErrorCode.UNAVAILABLE, String.valueOf(outOfDate.getMessage()), outOfDate);
+        }
     }
 
     @Override

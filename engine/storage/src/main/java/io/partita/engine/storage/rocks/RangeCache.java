@@ -8,7 +8,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class RangeCache {
     private static final int LOGGED_CHANGES = 1_024;
 
-    
-
     /** Each change copies a part of its run. After so many without a reader, reading the run again is cheaper. */
     private static final int MOST_UNREAD_CHANGES = 32;
 
@@ -55,7 +52,6 @@ final class RangeCache {
     private final byte[][] changedFrom = new byte[LOGGED_CHANGES][];
 
     private final byte[] @Nullable [] changedTo = new byte[LOGGED_CHANGES][];
-    
 
     private final RunCounts counts = new RunCounts();
     private final Queue<CachedRun> withFormer = new ArrayDeque<>();
@@ -65,7 +61,6 @@ final class RangeCache {
 
     private long logged;
     private volatile long written;
-    
 
     /** @param keepsFormer whether its readers ask for former versions */
     RangeCache(RangeRoom room, boolean keepsFormer) {
@@ -143,9 +138,11 @@ final class RangeCache {
 
     /** Whether a run of this size is worth making. */
     boolean hasRoom(long more) {
-        return room.makeRoom(more); }
+        return room.makeRoom(more);
+    }
 
-synchronized void removeUnusedSince(long time) { runs.values().stream().filter(run -> run.usedAt < time).forEach(this::remove);
+    synchronized void removeUnusedSince(long time) {
+        runs.values().stream().filter(run -> run.usedAt < time).forEach(this::remove);
     }
 
     synchronized void offer(CachedRun run) {
@@ -182,9 +179,7 @@ synchronized void removeUnusedSince(long time) { runs.values().stream().filter(r
 
     private boolean takes(CachedRun run) {
         Map.Entry<byte[], CachedRun> last = runs.lowerEntry(run.to);
-        return room.fits(run.bytes())
-                && (last == null || !last.getValue().reaches(run.from))
-                && isUnchanged(run);
+        return room.fits(run.bytes()) && (last == null || !last.getValue().reaches(run.from)) && isUnchanged(run);
     }
 
     private synchronized void add(CachedRun run) {

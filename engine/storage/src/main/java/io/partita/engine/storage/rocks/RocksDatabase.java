@@ -1,7 +1,6 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.api.error.StoreException;
-import io.partita.engine.storage.StoreBudget;
 import io.partita.engine.storage.WriteBatch;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -14,7 +13,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
-import org.rocksdb.Cache;
 import org.rocksdb.Checkpoint;
 import org.rocksdb.ChecksumType;
 import org.rocksdb.ColumnFamilyOptions;
@@ -22,7 +20,6 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.DataBlockIndexType;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.HyperClockCache;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.Options;
@@ -47,7 +44,7 @@ import org.rocksdb.WriteOptions;
 final class RocksDatabase implements AutoCloseable {
     private static final int BLOOM_BITS = 10;
     private static final long BLOCK_BYTES = 8 << 10;
-    
+
     private static final int TABLE_FORMAT = 6;
     private static final int MAX_OPEN_FILES = 1000;
     private static final long LOG_FILE_BYTES = 1 << 20;
@@ -157,7 +154,7 @@ final class RocksDatabase implements AutoCloseable {
      * shards of 32 MB or more.
      */
     private static BlockBasedTableConfig tables(StoreCaches caches, Deque<RocksObject> owned) {
-        
+
         BloomFilter filter = new BloomFilter(BLOOM_BITS);
         owned.push(filter);
         return new BlockBasedTableConfig()

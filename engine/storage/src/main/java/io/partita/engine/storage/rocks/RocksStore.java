@@ -96,12 +96,15 @@ public final class RocksStore implements UnloggedStore {
     }
 
     private static RocksStore open(DataDirectory directory, StoreBudget budget) {
-        StoreCaches caches = new StoreCaches(budget); try { RocksStore store = new RocksStore(directory, caches);
+        StoreCaches caches = new StoreCaches(budget);
+        try {
+            RocksStore store = new RocksStore(directory, caches);
             store.openDatabase();
             directory.closeFiles();
             return store;
         } catch (RuntimeException e) {
-            caches.close(); directory.close();
+            caches.close();
+            directory.close();
             throw e;
         }
     }
@@ -400,7 +403,8 @@ public final class RocksStore implements UnloggedStore {
         long hold = lifecycle.writeLock();
         try {
             closed = true;
-            closeDatabase(); caches.close();
+            closeDatabase();
+            caches.close();
         } finally {
             lifecycle.unlockWrite(hold);
         }

@@ -48,17 +48,24 @@ final class RowCache {
 
     private final Cache<RowKey, byte[]> rows;
     private final boolean enabled;
-private final int store;
+    private final int store;
     private final AtomicLongArray stripes = new AtomicLongArray(STRIPES);
     /** Odd during a commit, and another number after it. */
     private volatile long commits;
 
     /** @param rows from {@link #newRows}; they may also have those of stores with other numbers */
-RowCache(Cache<RowKey, byte[]> rows, int store) { this.rows = rows; this.store = store; this.enabled = rows.policy().eviction().orElseThrow().getMaximum() > 0; }
+    RowCache(Cache<RowKey, byte[]> rows, int store) {
+        this.rows = rows;
+        this.store = store;
+        this.enabled = rows.policy().eviction().orElseThrow().getMaximum() > 0;
+    }
 
-RowKey key(byte[] bytes) { return new RowKey(store, bytes); }
+    RowKey key(byte[] bytes) {
+        return new RowKey(store, bytes);
+    }
 
-static Cache<RowKey, byte[]> newRows(long maxBytes) { return Caffeine.newBuilder()
+    static Cache<RowKey, byte[]> newRows(long maxBytes) {
+        return Caffeine.newBuilder()
                 .maximumWeight(maxBytes)
                 .weigher((RowKey key, byte[] value) -> ROW_OVERHEAD_BYTES + key.bytes().length + value.length)
                 // Upkeep is a little work now and then; it needs no thread of its own.
@@ -174,7 +181,8 @@ static Cache<RowKey, byte[]> newRows(long maxBytes) { return Caffeine.newBuilder
         byte @Nullable [] to = range.operand();
         rows.asMap()
                 .keySet()
-                .removeIf(key -> key.store == store && Arrays.compareUnsigned(key.bytes(), from) >= 0
+                .removeIf(key -> key.store == store
+                        && Arrays.compareUnsigned(key.bytes(), from) >= 0
                         && (to == null || to.length == 0 || Arrays.compareUnsigned(key.bytes(), to) < 0));
     }
 

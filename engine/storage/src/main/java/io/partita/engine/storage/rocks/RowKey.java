@@ -8,13 +8,15 @@ final class RowKey {
     private final byte[] bytes;
     private final int hash;
 
-/** The number of its store among those that share a cache. */
-final int store;
+    /** The number of its store among those that share a cache. */
+    final int store;
 
+    RowKey(byte[] bytes) {
+        this(0, bytes);
+    }
 
-    RowKey(byte[] bytes) { this(0, bytes); }
-
-RowKey(int store, byte[] bytes) { this.store = store;
+    RowKey(int store, byte[] bytes) {
+        this.store = store;
         this.bytes = bytes;
         this.hash = KeyEncoding.hashCodeOf(bytes);
     }
@@ -25,7 +27,10 @@ RowKey(int store, byte[] bytes) { this.store = store;
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RowKey that && hash == that.hash && store == that.store && Arrays.equals(bytes, that.bytes);
+        return other instanceof RowKey that
+                && hash == that.hash
+                && store == that.store
+                && Arrays.equals(bytes, that.bytes);
     }
 
     @Override

@@ -21,7 +21,8 @@ class LookupCostTest {
     @Test
     void aFilterThatIsLargerThanTheCacheIsReadInParts(@TempDir Path path) throws Exception {
         try (DataDirectory directory = DataDirectory.open(path, StoreKind.UNLOGGED);
-                StoreCaches caches = new StoreCaches(BUDGET); RocksDatabase database = RocksDatabase.open(directory, new DiskReserve(directory), caches)) {
+                StoreCaches caches = new StoreCaches(BUDGET);
+                RocksDatabase database = RocksDatabase.open(directory, new DiskReserve(directory), caches)) {
             WriteBatch batch = new WriteBatch();
             for (int i = 0; i < KEYS; i++) {
                 batch.put(key(i), new byte[8]);
@@ -31,7 +32,8 @@ class LookupCostTest {
         }
         // Opened again, because the filter stays pinned in a file that was only moved out of level 0.
         try (DataDirectory directory = DataDirectory.open(path, StoreKind.UNLOGGED);
-                StoreCaches caches = new StoreCaches(BUDGET); RocksDatabase database = RocksDatabase.open(directory, new DiskReserve(directory), caches)) {
+                StoreCaches caches = new StoreCaches(BUDGET);
+                RocksDatabase database = RocksDatabase.open(directory, new DiskReserve(directory), caches)) {
             RocksDB raw = database.raw();
             raw.setPerfLevel(PerfLevel.ENABLE_COUNT);
             PerfContext counts = raw.getPerfContext();

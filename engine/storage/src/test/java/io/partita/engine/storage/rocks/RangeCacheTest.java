@@ -257,26 +257,28 @@ class RangeCacheTest {
         }
     }
 
-@Test
-void storesShareTheirCachesByNeedAndKeepTheirOwnRows() {
-StoreBudget shared = new StoreBudget(1 << 20, 8 << 20, 1 << 20, 800_000, directory);
-try (RocksStore busy = RocksStore.open(directory.resolve("busy"), shared)) {
-fill(busy, 1);
-try (RocksStore idle = RocksStore.open(directory.resolve("idle"), shared)) {
-fill(idle, 2);
-assertThat(idle.get(key(7))).startsWith(key(2));
-assertThat(busy.get(key(7))).startsWith(key(1));
-rest(idle.cachedRange(key(0), key(KEYS)));
-rest(busy.cachedRange(key(0), key(KEYS)));
-assertThat(List.of(isCached(idle), isCached(busy))).containsExactly(true, false);
+    @Test
+    void storesShareTheirCachesByNeedAndKeepTheirOwnRows() {
+        StoreBudget shared = new StoreBudget(1 << 20, 8 << 20, 1 << 20, 800_000, directory);
+        try (RocksStore busy = RocksStore.open(directory.resolve("busy"), shared)) {
+            fill(busy, 1);
+            try (RocksStore idle = RocksStore.open(directory.resolve("idle"), shared)) {
+                fill(idle, 2);
+                assertThat(idle.get(key(7))).startsWith(key(2));
+                assertThat(busy.get(key(7))).startsWith(key(1));
+                rest(idle.cachedRange(key(0), key(KEYS)));
+                rest(busy.cachedRange(key(0), key(KEYS)));
+                assertThat(List.of(isCached(idle), isCached(busy))).containsExactly(true, false);
 
-IntStream.range(0, 30).forEach(scan -> rest(busy.cachedRange(key(0), key(KEYS))));
+                IntStream.range(0, 30).forEach(scan -> rest(busy.cachedRange(key(0), key(KEYS))));
 
-assertThat(List.of(isCached(idle), isCached(busy))).containsExactly(false, true);
-}
-assertThat(busy.get(key(7))).startsWith(key(1));
-}
-}
+                assertThat(List.of(isCached(idle), isCached(busy))).containsExactly(false, true);
+            }
+            assertThat(busy.get(key(7))).startsWith(key(1));
+        }
+    }
 
-private static boolean isCached(RocksStore store) { return store.ranges().find(key(KEYS - 200), store.ranges().written()) != null; }
+    private static boolean isCached(RocksStore store) {
+        return store.ranges().find(key(KEYS - 200), store.ranges().written()) != null;
+    }
 }

@@ -133,7 +133,7 @@ public final class TransactionLocks implements AutoCloseable, SessionObserver.Lo
     }
 
     /** The locks of rows that it has taken after a mark, but no recorded one. */
-public synchronized List<Lock> rowsSince(int mark) {
+    public synchronized List<Lock> rowsSince(int mark) {
         List<Lock> rows = new ArrayList<>();
         for (int i = mark; i < order.size(); i++) {
             if (order.get(i).key() != null) {

@@ -1,11 +1,11 @@
 package io.partita.planner.execute.write.transaction;
 
-import io.partita.engine.api.lock.GrantedRows;
 import com.google.common.collect.Sets;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.GrantedRows;
 import io.partita.engine.api.lock.Lock;
 import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.request.RangeReads;
@@ -159,30 +159,48 @@ public final class Transaction implements TableQueue.Waiter {
         statement.lock();
         try {
             takesStatements = true;
-StatementOrigin origin = new StatementOrigin(statements + 1, text, isInsert);
-Supplier<T> work = () -> execution.apply(begin(origin, false, options));
-Savepoint before = save();
-try {
-boolean hasLeaders = draft == null && !checksReads() && store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
-T result = hasLeaders && options.locksWrites() ? withGrantedRows(before, work) : work.get();
-if (writer != null && locksWrites()) { releaseLocksSince(before, lock -> !needs(lock)); }
-return result;
-} catch (RuntimeException | Error failure) { restore(before); throw failure; }
-} finally { writer = null; statement.unlock(); } }
+            StatementOrigin origin = new StatementOrigin(statements + 1, text, isInsert);
+            Supplier<T> work = () -> execution.apply(begin(origin, false, options));
+            Savepoint before = save();
+            try {
+                boolean hasLeaders = draft == null
+                        && !checksReads()
+                        && store.capabilities().snapshots() == Snapshot.Support.DISTRIBUTED;
+                T result = hasLeaders && options.locksWrites() ? withGrantedRows(before, work) : work.get();
+                if (writer != null && locksWrites()) {
+                    releaseLocksSince(before, lock -> !needs(lock));
+                }
+                return result;
+            } catch (RuntimeException | Error failure) {
+                restore(before);
+                throw failure;
+            }
+        } finally {
+            writer = null;
+            statement.unlock();
+        }
+    }
 
-/** Only the commit relies on the rows that a statement writes. Any other outcome has to be confirmed, or else the statement runs again. */
-private <T> T withGrantedRows(Savepoint before, Supplier<T> work) {
-try (GrantedRows rows = GrantedRows.open()) {
-try {
-T result = work.get();
-if (locks == null || (writer != null && locks().rowsSince(before.locks()).stream().allMatch(this::needs)) || rows.areCurrent()) { return result; }
-} catch (QueryException failure) {
-if (!(failure.isOfRow() || failure.code().sqlState().startsWith("2")) || rows.areCurrent()) { throw failure; }
-}
-}
-restore(before);
-return work.get();
-}
+    /** Only the commit relies on the rows that a statement writes. Any other outcome has to be confirmed, or else the statement runs again. */
+    private <T> T withGrantedRows(Savepoint before, Supplier<T> work) {
+        try (GrantedRows rows = GrantedRows.open()) {
+            try {
+                T result = work.get();
+                if (locks == null
+                        || (writer != null
+                                && locks().rowsSince(before.locks()).stream().allMatch(this::needs))
+                        || rows.areCurrent()) {
+                    return result;
+                }
+            } catch (QueryException failure) {
+                if (!(failure.isOfRow() || failure.code().sqlState().startsWith("2")) || rows.areCurrent()) {
+                    throw failure;
+                }
+            }
+        }
+        restore(before);
+        return work.get();
+    }
 
     /**
      * The store of the next statement.

@@ -1,8 +1,8 @@
 package io.partita.planner.execute.write.transaction;
 
-import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.request.RequestToken;
 import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.api.table.TableDescription;
@@ -41,7 +41,9 @@ public record Transactions(
     /** The token of a statement with auto-commit. A token is one more write, and only a request that crosses a network is ever repeated. */
     @Nullable
     String statementToken() {
-        return store.capabilities().mayLoseAnswers() ? RequestToken.near(store.catalogWatch().homeOf(""), tokens.get()) : null;
+        return store.capabilities().mayLoseAnswers()
+                ? RequestToken.near(store.catalogWatch().homeOf(""), tokens.get())
+                : null;
     }
 
     /** An owner of locks, which the caller closes. */

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the reads of an application cost on three nodes, in messages, log entries and paused writes. */
+/** What the reads of an application cost in tables that are spread over three nodes, in messages, log entries and paused writes. */
 @Tag("cluster")
 @Execution(ExecutionMode.SAME_THREAD)
 @Tag("extended")
@@ -52,12 +52,12 @@ class ClusterReadsTest {
         cluster = new ClusterHome(directory, LocalNodes.STEADY.withPartitionsPerTable(6));
         try (Connection connection = connect("")) {
             for (String sql : List.of(
-                    "CREATE TABLE buyers (id INT PRIMARY KEY, mail VARCHAR(80) UNIQUE, visits INT)",
-                    "CREATE TABLE goods (id INT PRIMARY KEY, stock INT)",
-                    "CREATE TABLE sales (id INT PRIMARY KEY, buyer INT REFERENCES buyers, placed INT)",
+                    "CREATE TABLE buyers (id INT PRIMARY KEY, mail VARCHAR(80) UNIQUE, visits INT) WITH (placement = 'spread')",
+                    "CREATE TABLE goods (id INT PRIMARY KEY, stock INT) WITH (placement = 'spread')",
+                    "CREATE TABLE sales (id INT PRIMARY KEY, buyer INT REFERENCES buyers, placed INT) WITH (placement = 'spread')",
                     "CREATE INDEX by_buyer ON sales (buyer)",
                     "CREATE INDEX by_placed ON sales (placed)",
-                    "CREATE TABLE sale_lines (sale INT, line INT, good INT, PRIMARY KEY (sale, line))",
+                    "CREATE TABLE sale_lines (sale INT, line INT, good INT, PRIMARY KEY (sale, line)) WITH (placement = 'spread')",
                     "INSERT INTO buyers SELECT n, 'm' || n, 0 FROM generate_series(0, 39) AS t(n)",
                     "INSERT INTO goods SELECT n, 100 FROM generate_series(0, 19) AS t(n)",
                     "INSERT INTO sales SELECT n, MOD(n, 40), n FROM generate_series(0, 399) AS t(n)",

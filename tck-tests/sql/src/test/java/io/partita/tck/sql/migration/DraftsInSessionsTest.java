@@ -2,21 +2,20 @@ package io.partita.tck.sql.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.partita.engine.api.CallLimit;
+import io.partita.engine.api.ForwardingStore;
 import io.partita.engine.api.ItemStore;
-import io.partita.engine.api.ReadThroughStore;
-import io.partita.engine.api.item.AttributeValue;
-import io.partita.engine.api.request.WriteRequest;
-import io.partita.engine.api.request.WriteResponse;
+import io.partita.engine.api.request.BatchGetRequest;
+import io.partita.engine.api.request.BatchGetResponse;
+import io.partita.engine.api.request.GetRequest;
+import io.partita.engine.api.request.GetResponse;
 import io.partita.engine.api.table.TableDescription;
-import io.partita.planner.execute.access.RowLog;
 import io.partita.planner.model.session.Execution;
 import io.partita.tck.fixtures.Eventually;
 import io.partita.tck.sql.golden.ServerHome;
 import java.sql.SQLException;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** The same in the sessions of a server, and under a prefix. */
 @Tag("extended")
 class DraftsInSessionsTest extends DraftsTest {
-    private final ServerHome home = new ServerHome().through(HeldJournal::new);
+    private final ServerHome home = new ServerHome().through(HeldCheck::new);
     private volatile boolean awaitsCancel;
 
     @Override
@@ -42,41 +41,55 @@ class DraftsInSessionsTest extends DraftsTest {
     @Test
     @Override
     void aCancelledCommitLeavesTheOldState() throws SQLException {
+        String before = dump();
+        migrator.script("""
+                BEGIN
+                ALTER TABLE docs ADD z INT
+                CREATE TABLE staff (id INT PRIMARY KEY, boss INT REFERENCES staff DEFERRABLE INITIALLY DEFERRED)
+                INSERT INTO staff VALUES (1, 2)
+                INSERT INTO staff VALUES (2, NULL)""");
         awaitsCancel = true;
-        super.aCancelledCommitLeavesTheOldState();
-        assertThat(awaitsCancel).as("no batch was held").isFalse();
+
+        assertThatThrownBy(() -> migrator.run("COMMIT")).hasFieldOrPropertyWithValue("SQLState", "57014");
+
+        migrator.run("ROLLBACK");
+        assertThat(dump()).isEqualTo(before);
     }
 
-    /** A server goes on while its report of the first batch travels. So the second batch waits for the cancel. */
-    private final class HeldJournal extends ReadThroughStore {
-        /** A write runs without the limit of its statement, so that is taken from the read before it. */
-        private final Map<Thread, CallLimit> statements = new ConcurrentHashMap<>();
-
-        HeldJournal(ItemStore engine) {
+    /** A server decides a commit before a client can answer its report. So a request before the decision waits for the cancel. */
+    private final class HeldCheck extends ForwardingStore {
+        HeldCheck(ItemStore engine) {
             super(engine);
         }
 
         @Override
         public TableDescription describeTable(String table) {
-            if (CallLimit.current() instanceof Execution statement) {
-                statements.put(Thread.currentThread(), statement);
-            }
+            hold();
             return super.describeTable(table);
         }
 
         @Override
-        public WriteResponse write(WriteRequest request) {
-            if (awaitsCancel
-                    && request instanceof WriteRequest.Put put
-                    && AttributeValue.of(1)
-                            .equals(put.item().get(RowLog.KEY.partition().name()))) {
+        public GetResponse get(GetRequest request) {
+            hold();
+            return super.get(request);
+        }
+
+        @Override
+        public BatchGetResponse batchGet(BatchGetRequest request) {
+            hold();
+            return super.batchGet(request);
+        }
+
+        private void hold() {
+            if (awaitsCancel && CallLimit.current() instanceof Execution statement) {
                 awaitsCancel = false;
-                CallLimit statement = statements.get(Thread.currentThread());
-                assertThatCode(() -> Eventually.holds(
-                                () -> assertThat(statement.reasonToStop(0)).isNotNull()))
+                assertThatCode(() -> {
+                            migrator.statement().cancel();
+                            Eventually.holds(
+                                    () -> assertThat(statement.reasonToStop(0)).isNotNull());
+                        })
                         .doesNotThrowAnyException();
             }
-            return super.write(request);
         }
     }
 }

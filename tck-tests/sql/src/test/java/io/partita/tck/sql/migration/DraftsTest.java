@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Definitions and large writes within transactions of edition 2, beside another client. */
 @Timeout(120)
 class DraftsTest {
-    private Client migrator;
+    Client migrator;
     private Client other;
     private String url;
 
@@ -53,7 +53,7 @@ class DraftsTest {
         other.close();
     }
 
-    private String dump() throws SQLException {
+    String dump() throws SQLException {
         return other.dump().replaceAll("(?im)^.*(setval|restart).*", "");
     }
 

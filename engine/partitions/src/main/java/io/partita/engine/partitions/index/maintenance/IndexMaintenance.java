@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.index.maintenance;
 
-import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.api.CallLimit;
 import io.partita.engine.api.Pending;
 import io.partita.engine.api.background.BackgroundLoop;
@@ -8,6 +7,7 @@ import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.IndexCommand.CorrectSizes;
 import io.partita.engine.partitions.load.sort.EntrySorter;
@@ -48,9 +48,9 @@ public final class IndexMaintenance implements IndexBacklog, AutoCloseable {
     private static final Duration CATCH_UP = Duration.ofSeconds(1);
 
     /** The writes of a gathered table wait for so many change records. Steady writes would otherwise always find one, and add another. */
-private static final int LAST_RECORDS = 500;
+    private static final int LAST_RECORDS = 500;
 
-private final IndexSource source;
+    private final IndexSource source;
     private final BiConsumer<Table, Index> onFilled;
     private final BackgroundLoop loop;
     private final Bounds bounds;
@@ -283,13 +283,14 @@ private final IndexSource source;
     @Override
     public boolean isShort(int partition) {
         int backlog = source.changes().backlog(partition);
-return backlog < bounds.maxBacklog() && (backlog == 0 || backlog > LAST_RECORDS || !needsNoRecords(partition));
-}
+        return backlog < bounds.maxBacklog() && (backlog == 0 || backlog > LAST_RECORDS || !needsNoRecords(partition));
+    }
 
-private boolean needsNoRecords(int partition) {
-PartitionPlace place = source.place(partition);
-return place != null && place.table().hasEntriesWithItemsIn(place.partition().replicaSetId());
-}
+    private boolean needsNoRecords(int partition) {
+        PartitionPlace place = source.place(partition);
+        return place != null
+                && place.table().hasEntriesWithItemsIn(place.partition().replicaSetId());
+    }
 
     @Override
     public void beforeWrite(int partition) {
@@ -300,7 +301,11 @@ return place != null && place.table().hasEntriesWithItemsIn(place.partition().re
         while (!isShort(partition)) {
             long left = bounds.backlogWait().toNanos() - (waits.nanoTime().getAsLong() - start);
             Turn turn = left <= 0 ? Turn.FAILED : advance(partition, left, () -> !isShort(partition));
-            if (turn == Turn.IDLE || (turn == Turn.FAILED && source.changes().backlog(partition) < bounds.maxBacklog())) { // The changes are only yet to be removed here, or are no longer too many.
+            if (turn == Turn.IDLE
+                    || (turn == Turn.FAILED
+                            && source.changes().backlog(partition)
+                                    < bounds.maxBacklog())) { // The changes are only yet to be removed here, or are no
+                // longer too many.
 
                 return;
             } else if (turn == Turn.FAILED) {

@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.partition.changes;
 
-import java.util.stream.Stream;
 import io.partita.engine.partitions.keyspace.KeyRange;
 import io.partita.engine.partitions.keyspace.Space;
 import io.partita.engine.partitions.keyspace.SystemKeys;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,14 +150,16 @@ public final class ChangeLog {
     public boolean hasEarlier(int partition) {
         Extent extent = renewed.getOrDefault(partition, extents.get(partition));
         return (extent != null && extent.stagedRecords > 0)
-                || (origins.stagedOf(partition) != null
-                        && hasStagedRecords());
+                || (origins.stagedOf(partition) != null && hasStagedRecords());
     }
 
     /** Replicas cut their log into different batches, so a staged removal counts as a committed one does. */
-private boolean hasStagedRecords() { return Stream.concat(extents.keySet().stream(), renewed.keySet().stream()).anyMatch(id -> renewed.getOrDefault(id, extents.get(id)).stagedRecords > 0); }
+    private boolean hasStagedRecords() {
+        return Stream.concat(extents.keySet().stream(), renewed.keySet().stream())
+                .anyMatch(id -> renewed.getOrDefault(id, extents.get(id)).stagedRecords > 0);
+    }
 
-public void append(WriteBatch batch, int partition, ChangeRecord change) {
+    public void append(WriteBatch batch, int partition, ChangeRecord change) {
         batch.put(key(partition, change.sequence()), change.encode());
         Extent extent = markDirty(partition);
         if (extent.stagedRecords == 0) {

@@ -1,14 +1,13 @@
 package io.partita.engine.partitions.partition.items;
 
-import org.jspecify.annotations.Nullable;
-import io.partita.engine.partitions.index.HiddenKeys;
-import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.table.IndexProjection;
 import io.partita.engine.api.table.TableDescription.Status;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Table;
+import io.partita.engine.partitions.index.HiddenKeys;
 import io.partita.engine.partitions.index.IndexDifference;
 import io.partita.engine.partitions.index.IndexEntry;
 import io.partita.engine.partitions.index.TouchedEntries;
@@ -16,6 +15,7 @@ import io.partita.engine.partitions.partition.changes.ChangeLog;
 import io.partita.engine.partitions.partition.changes.ChangeRecord;
 import io.partita.engine.partitions.partition.sizes.Statistics;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stages the entries of global indexes in the commit of their item, which then needs no change record. A single engine always does so, and a
@@ -26,11 +26,13 @@ public final class ImmediateEntries {
     private final Statistics statistics;
     private final ChangeLog changes;
     private final int replicaSetId;
-private final boolean isAlone;
+    private final boolean isAlone;
 
     private final TouchedEntries touched = new TouchedEntries();
 
-    public ImmediateEntries(StagedWrites writes, Statistics statistics, ChangeLog changes, int replicaSetId, boolean isAlone) { this.replicaSetId = replicaSetId;
+    public ImmediateEntries(
+            StagedWrites writes, Statistics statistics, ChangeLog changes, int replicaSetId, boolean isAlone) {
+        this.replicaSetId = replicaSetId;
         this.writes = writes;
         this.statistics = statistics;
         this.changes = changes;
@@ -38,7 +40,8 @@ private final boolean isAlone;
     }
 
     /** Whether an index takes no more steps of its filling. No change record would correct a late one. */
-    boolean isFilled(Table table, Index index) { return (isAlone || !table.locality().equals(Locality.NONE)) && index.status() == Status.ACTIVE;
+    boolean isFilled(Table table, Index index) {
+        return (isAlone || !table.locality().equals(Locality.NONE)) && index.status() == Status.ACTIVE;
     }
 
     public boolean isAlone() {
@@ -88,7 +91,10 @@ private final boolean isAlone;
         IndexEntry removed = difference.removed();
         IndexEntry put = difference.put();
         boolean puts = put != null && put.isAllowedIn(table, index);
-        IndexEntry replaced = before != null && (removed != null || puts) ? stored(table, index, before) : null; if (replaced != null) { count(index, replaced, -1); }
+        IndexEntry replaced = before != null && (removed != null || puts) ? stored(table, index, before) : null;
+        if (replaced != null) {
+            count(index, replaced, -1);
+        }
         if (removed != null) {
             writes.batch().delete(removed.storageKey());
         }
@@ -99,14 +105,18 @@ private final boolean isAlone;
     }
 
     /**
- * Returns an entry as the sizes have counted it, or null if the index lacks it. A filled index has every earlier change, so most entries need no lookup.
- * A cluster counts what is stored, which may lack the hidden keys of later indexes.
- */
-private @Nullable IndexEntry stored(Table table, Index index, IndexEntry entry) {
-if (isFilled(table, index) && entry.hasUsualKey(table, index) && (isAlone || !HiddenKeys.areIn(entry.item()))) { return entry; }
-byte[] stored = writes.get(entry.storageKey());
-return stored == null ? null : isAlone ? entry : new IndexEntry(entry.storageKey(), ItemEncoding.decode(stored));
-}
+     * Returns an entry as the sizes have counted it, or null if the index lacks it. A filled index has every earlier change, so most entries need no lookup.
+     * A cluster counts what is stored, which may lack the hidden keys of later indexes.
+     */
+    private @Nullable IndexEntry stored(Table table, Index index, IndexEntry entry) {
+        if (isFilled(table, index) && entry.hasUsualKey(table, index) && (isAlone || !HiddenKeys.areIn(entry.item()))) {
+            return entry;
+        }
+        byte[] stored = writes.get(entry.storageKey());
+        return stored == null
+                ? null
+                : isAlone ? entry : new IndexEntry(entry.storageKey(), ItemEncoding.decode(stored));
+    }
 
     private void count(Index index, IndexEntry entry, long sign) {
         statistics.add(

@@ -1,6 +1,5 @@
 package io.partita.engine.partitions.partition.membership;
 
-import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.partitions.command.MetadataCommand;
@@ -12,6 +11,7 @@ import io.partita.engine.partitions.metadata.ClusterStateEncoding;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.partition.staging.StagedCatalog;
 import io.partita.engine.partitions.partition.staging.StagedCluster;
 import io.partita.engine.partitions.partition.staging.StagedWrites;
@@ -63,18 +63,23 @@ public final class ClusterWriter {
         } else if (command instanceof MetadataCommand.ChangeTokenHomes change) {
             boolean isNext = state.tokenHomes().precedes(change.homes())
                     && change.homes().current().stream().noneMatch(state::isRetired);
-            return isNext ? state.withTokenHomes(change.homes()) : state; } else if (command instanceof MetadataCommand.StoreCredentials store) { return store(state, store.credentials());
+            return isNext ? state.withTokenHomes(change.homes()) : state;
+        } else if (command instanceof MetadataCommand.StoreCredentials store) {
+            return store(state, store.credentials());
         }
         return TaskWriter.next(state, command);
     }
 
     private static ClusterState store(ClusterState state, SealedCredentials next) {
-if (next.equals(state.credentials())) { return state; }
-ClusterRefusals.checkVersion("record of credentials", state.credentials().version(), next.version() - 1);
-return state.withCredentials(next);
-}
+        if (next.equals(state.credentials())) {
+            return state;
+        }
+        ClusterRefusals.checkVersion(
+                "record of credentials", state.credentials().version(), next.version() - 1);
+        return state.withCredentials(next);
+    }
 
-private static ClusterState found(ClusterState state, ClusterIdentity identity) {
+    private static ClusterState found(ClusterState state, ClusterIdentity identity) {
         ClusterIdentity known = state.identity();
         if (known == null) {
             return state.withIdentity(identity);

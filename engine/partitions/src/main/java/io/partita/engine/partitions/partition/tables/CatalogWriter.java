@@ -1,7 +1,5 @@
 package io.partita.engine.partitions.partition.tables;
 
-import io.partita.engine.partitions.metadata.FeatureLevel;
-import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.api.draft.ForkName;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.table.TableDescription.Status;
@@ -9,6 +7,7 @@ import io.partita.engine.api.table.TimeToLive;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.ForkChanges;
 import io.partita.engine.partitions.catalog.Index;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionPlace;
 import io.partita.engine.partitions.catalog.Relocation;
@@ -22,6 +21,7 @@ import io.partita.engine.partitions.command.CatalogCommand.SplitPartition;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.keyspace.KeyPosition;
 import io.partita.engine.partitions.keyspace.SystemKeys;
+import io.partita.engine.partitions.metadata.FeatureLevel;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers.State;
 import io.partita.engine.partitions.partition.guards.StagedGuards;
@@ -126,7 +126,9 @@ public final class CatalogWriter {
         } else if (command instanceof CatalogCommand.AgeStreams age) {
             catalog.stage(catalog.staged().withAgedStreams(age.nowMillis()));
         } else if (command instanceof CatalogCommand.RenewTable renew) {
-            renewTable(renew); } else if (command instanceof CatalogCommand.LocateTable locate) { locateTable(locate);
+            renewTable(renew);
+        } else if (command instanceof CatalogCommand.LocateTable locate) {
+            locateTable(locate);
         } else if (command instanceof CatalogCommand.MovePartition move) {
             movePartition(move);
         }
@@ -147,17 +149,30 @@ public final class CatalogWriter {
     private void createTable(CatalogCommand.CreateTable create) {
         checkName(null, create.definition().name());
         create.placement().sets().forEach(this::checkTakesPartitions);
-        Locality locality = cluster.staged().featureLevel() < FeatureLevel.RUNS ? Locality.NONE : catalog.staged().localities().ofNew(create.definition(), create.placement());
-Catalog next = catalog.staged().withTable(create.definition(), create.created(), create.partitions(), create.placement().narrowedTo(locality), create.asRecord());
-catalog.stage(locality.equals(Locality.NONE) ? next : next.withLocality(next.table(create.definition().name()), locality));
-}
+        Locality locality = cluster.staged().featureLevel() < FeatureLevel.RUNS
+                ? Locality.NONE
+                : catalog.staged().localities().ofNew(create.definition(), create.placement());
+        Catalog next = catalog.staged()
+                .withTable(
+                        create.definition(),
+                        create.created(),
+                        create.partitions(),
+                        create.placement().narrowedTo(locality),
+                        create.asRecord());
+        catalog.stage(
+                locality.equals(Locality.NONE)
+                        ? next
+                        : next.withLocality(next.table(create.definition().name()), locality));
+    }
 
-private void locateTable(CatalogCommand.LocateTable locate) {
-Table table = catalog.staged().table(locate.table());
-if (table != null && table.version() == locate.version() && !catalog.staged().forks().concern(table)) {
-catalog.stage(catalog.staged().withLocality(table, locate.locality()));
-}
-}
+    private void locateTable(CatalogCommand.LocateTable locate) {
+        Table table = catalog.staged().table(locate.table());
+        if (table != null
+                && table.version() == locate.version()
+                && !catalog.staged().forks().concern(table)) {
+            catalog.stage(catalog.staged().withLocality(table, locate.locality()));
+        }
+    }
 
     private void dropTable(Table table) {
         catalog.stage(catalog.staged().withDropped(table));
@@ -324,7 +339,8 @@ catalog.stage(catalog.staged().withLocality(table, locate.locality()));
             throw CatalogRefusals.changingHands(table.name());
         }
         create.placement().sets().forEach(this::checkTakesPartitions);
-        catalog.stage(catalog.staged().withIndex(table, create.definition(), create.placement().narrowedTo(table.locality())));
+        catalog.stage(catalog.staged()
+                .withIndex(table, create.definition(), create.placement().narrowedTo(table.locality())));
     }
 
     private static boolean isFrozen(Table table) {
