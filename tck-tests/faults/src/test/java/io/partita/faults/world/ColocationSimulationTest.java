@@ -10,6 +10,7 @@ import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.partitions.catalog.Locality;
+import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.faults.consensus.SimulatedSet;
 import io.partita.faults.defect.Defect;
@@ -110,7 +111,12 @@ final class ColocationSimulationTest {
                     "The busiest node's share of the applied entries, with 3 and 9 nodes: %.2f, %.2f%n",
                     ofThree, ofNine);
             assertThat(table(cluster).locality().cause()).isEqualTo(Locality.Cause.LOAD);
-            assertThat(ofNine).isLessThanOrEqualTo(ofThree / 2);
+            assertThat(ofNine)
+                    .as(() -> cluster.state().sets() + ", "
+                            + table(cluster).partitions().partitions().stream()
+                                    .map(Partition::replicaSetId)
+                                    .toList())
+                    .isLessThanOrEqualTo(ofThree / 2);
         });
     }
 

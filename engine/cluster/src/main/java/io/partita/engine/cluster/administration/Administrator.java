@@ -110,6 +110,7 @@ public final class Administrator {
         done |= attempt(tokens::step);
         done |= attempt(retirement::begin);
         done |= attempt(colocation::gather);
+        done |= attempt(colocation::shareSets);
         done |= attempt(rebalance::begin);
         if (round % ROUNDS_BETWEEN_LOOKS == 0) {
             done |= attempt(() -> splitting.round(metadata.catalog()));

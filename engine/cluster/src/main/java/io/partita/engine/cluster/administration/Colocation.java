@@ -104,6 +104,17 @@ final class Colocation {
         return hasLeft;
     }
 
+    /** Evens out the memberships of nodes, one at a time. That copies whole replicas, so it waits until load has made a table leave. */
+    boolean shareSets() {
+        ClusterState state = metadata.state();
+        boolean isDue = state.tasks().isEmpty()
+                && metadata.catalog().tables().stream()
+                        .anyMatch(table -> table.locality().cause() == Locality.Cause.LOAD);
+        Optional<Work.ReplaceMember> relief = isDue ? PlacementPolicy.relief(state) : Optional.empty();
+        relief.ifPresent(work -> metadata.change(new MetadataCommand.AddTask(state.nextTask(), work)));
+        return relief.isPresent();
+    }
+
     /** Measures the tables that may leave a home, each with its indexes and guards. */
     private static Map<Table, Long> sums(Catalog catalog, int home, ToLongFunction<PartitionPlace> measure) {
         Map<Table, Long> sums = new LinkedHashMap<>();

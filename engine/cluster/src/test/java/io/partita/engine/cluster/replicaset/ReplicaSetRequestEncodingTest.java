@@ -95,6 +95,14 @@ class ReplicaSetRequestEncodingTest {
             new ReplicaSetRequest.StepView(5, new ViewStep.Release(-7)),
             new ReplicaSetRequest.InView(-7, new ReadPage(4, PAGE, false)),
             new ReplicaSetRequest.ReadShard(6, new ShardRead(80, new ShardKeys(81, 1L << 40, -1), 9, 1L << 50, 100)),
+            new ReplicaSetRequest.LockAndRead(
+                    3,
+                    new LockRequest(
+                            LockRequest.Step.TRY,
+                            "owner",
+                            List.of(new Lock("things", PrimaryKey.of(AttributeValue.of(1)), LockMode.FOR_UPDATE)),
+                            List.of()),
+                    List.of(new byte[] {1, 2})),
             new ReplicaSetRequest.StepLocks(
                     6,
                     new LockRequest(

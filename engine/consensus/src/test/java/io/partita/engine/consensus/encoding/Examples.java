@@ -25,6 +25,7 @@ import io.partita.engine.api.table.TableSettings;
 import io.partita.engine.api.table.TableSettings.Throughput;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.ForkChanges;
+import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Placement;
 import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.command.CatalogCommand;
@@ -88,6 +89,7 @@ import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.partitions.metadata.ReplicaSetMembers;
+import io.partita.engine.partitions.metadata.SealedCredentials;
 import io.partita.engine.partitions.metadata.TokenHomes;
 import io.partita.engine.partitions.metadata.Work;
 import io.partita.engine.partitions.partition.pages.PageRequest;
@@ -147,6 +149,7 @@ final class Examples {
                 new CatalogCommand.ActivateIndex(3, 12),
                 new CatalogCommand.DropIndex("table", "index"),
                 new CatalogCommand.RenewTable(7),
+                new CatalogCommand.LocateTable(7, 300, new Locality(2, Locality.Cause.OPTION)),
                 new CatalogCommand.SwitchTimeToLive("table", "expires", true, 1_700_000_000_000L),
                 new CatalogCommand.AgeStreams(1_700_000_000_000L),
                 new UpkeepCommand.ExpireItems(List.of(new byte[] {1}, new byte[] {2, 3}), 1_700_000_000_000L),
@@ -262,7 +265,8 @@ final class Examples {
                 new TransactionCommand.InEpoch(3, new TransactionCommand.CheckToken(REQUEST)),
                 new TransactionCommand.CheckToken(REQUEST),
                 new TransactionCommand.ReportRemains(),
-                new MetadataCommand.ChangeTokenHomes(TokenHomes.INITIAL.movedTo(List.of(1, 300))));
+                new MetadataCommand.ChangeTokenHomes(TokenHomes.INITIAL.movedTo(List.of(1, 300))),
+                new MetadataCommand.StoreCredentials(SealedCredentials.NONE.next(new byte[] {1, 2, 3})));
     }
 
     static List<AnswerEncoding<Result>> results() {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -73,6 +74,31 @@ public final class PlacementPolicy {
             }
         }
         return next(state, others, Set.of(gone)).id();
+    }
+
+    /** Finds a member whose place a node with at least two sets fewer can take. The first nodes of a grown cluster are in more sets than the others. */
+    public static Optional<Work.ReplaceMember> relief(ClusterState state) {
+        if (!remaining(state).allMatch(ClusterNode::canHost)) {
+            return Optional.empty();
+        }
+        return state.sets().stream()
+                .filter(set ->
+                        set.id() != ClusterState.METADATA_SET_ID && set.state() == ReplicaSetMembers.State.ACTIVE)
+                .flatMap(set -> set.nodes().stream()
+                        .filter(member -> memberships(state, state.node(member)) > ReplicaSetMembers.SIZE)
+                        .flatMap(member -> relief(state, set, member).stream()))
+                .findFirst();
+    }
+
+    private static Optional<Work.ReplaceMember> relief(ClusterState state, ReplicaSetMembers set, String member) {
+        try {
+            return Optional.of(replacement(state, set, member))
+                    .filter(other ->
+                            memberships(state, state.node(member)) - memberships(state, state.node(other)) >= 2)
+                    .map(other -> new Work.ReplaceMember(set.id(), member, other));
+        } catch (StoreException aloneInItsZone) {
+            return Optional.empty();
+        }
     }
 
     /**

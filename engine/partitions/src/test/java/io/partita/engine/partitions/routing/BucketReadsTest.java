@@ -8,7 +8,6 @@ import io.partita.engine.api.encoding.ItemEncoding;
 import io.partita.engine.api.expression.OrderedRange;
 import io.partita.engine.api.expression.Projection;
 import io.partita.engine.api.item.Item;
-import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.catalog.PartitionMap;
@@ -61,6 +60,9 @@ final class BucketReadsTest {
             assertThat(new BucketReads(HALVES, set -> reads, false, request).page())
                     .isEqualTo(reads.reader().read(request));
             assertThat(reads.entries().get()).isBetween(limit, 2 * limit + 48);
+            if (itemsAKey == 1) {
+                assertThat(reads.begun()).as("requests").hasValue(2);
+            }
         }
     }
 
@@ -84,7 +86,7 @@ final class BucketReadsTest {
 
         @Override
         public PartialPage read(PageRequest request, boolean consistent) {
-            assertThat(begun).as("requests before the router waits").hasValueGreaterThanOrEqualTo(KeySchema.BUCKETS);
+            assertThat(begun).as("requests before the router waits").hasValueGreaterThanOrEqualTo(2);
             PartialPage page = reader.read(request);
             entries.addAndGet(page.scannedCount());
             return page;
