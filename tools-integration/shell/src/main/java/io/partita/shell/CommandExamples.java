@@ -33,6 +33,9 @@ final class CommandExamples {
             partita cluster decommission b
             partita cluster decommission b --at 10.0.0.1:7100
             partita cluster decommission b --at 10.0.0.1:7100 --cluster shop
+            partita cluster keep-users --data ./a
+            partita cluster keep-users --data ./a --at 10.0.0.1:7100
+            partita cluster keep-users --credentials ./users --key-file users.key
             partita user create anna --data ./data
             partita user create anna --policy full-access --data ./data
             partita user create anna --policy read-only --policy no-scans --data ./data
