@@ -46,7 +46,7 @@ record LoadsBesideRelease(Settings settings, Report report, Path directory) {
     }
 
     private static String url(BulkServer server) {
-        return server.process().url() + "?edition=2&user=any&password=any";
+        return server.processes().get(0).url() + "?edition=2&user=any&password=any";
     }
 
     private record Loads(

@@ -48,7 +48,7 @@ public record ClusterContact(
         } catch (IllegalArgumentException malformed) {
             throw new IOException(
                     file + " names no cluster: " + malformed.getMessage()
-                            + "; write it anew with partita cluster keep-users",
+                            + "; write it again with partita cluster keep-users",
                     malformed);
         }
     }
