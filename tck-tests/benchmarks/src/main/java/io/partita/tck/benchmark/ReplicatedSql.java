@@ -72,7 +72,9 @@ final class ReplicatedSql {
                 "oltp_update_non_index",
                 "oltp_read_only",
                 "oltp_point_select");
-        compare("through all three nodes", List.of(at(0, 3), at(1, 3), at(2, 2)), theirs, READ_WRITE);
+        List<Sysbench> everywhere = List.of(at(0, 3), at(1, 3), at(2, 2));
+        Sysbench.together(everywhere, READ_WRITE, FIRST_WARM_UP_SECONDS);
+        compare("through all three nodes", everywhere, theirs, READ_WRITE);
         try (Connection connection = first.connect()) {
             Orders.execute(connection, "ALTER TABLE sbtest1 SET (placement = 'spread')");
         }

@@ -26,7 +26,7 @@ final class SessionPull {
      * Returns who should lead.
      *
      * @param requests of the members that are up, by id
-     * @param usual who leads if no member has most of them
+     * @param usual who leads until a member has had most of them
      */
     String look(Map<String, Long> requests, String present, String usual) {
         long all = requests.values().stream().mapToLong(Long::longValue).sum();
@@ -35,7 +35,7 @@ final class SessionPull {
                 .findFirst();
         agreeing = all < FEWEST_REQUESTS ? 0 : most.equals(candidate) ? Math.min(AGREEING_LOOKS, agreeing + 1) : 1;
         candidate = most;
-        if (agreeing == AGREEING_LOOKS) {
+        if (agreeing == AGREEING_LOOKS && candidate.isPresent()) {
             favourite = candidate;
         }
         looks = Math.min(FIRST_LOOKS, looks + 1);
