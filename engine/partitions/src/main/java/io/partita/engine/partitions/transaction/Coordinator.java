@@ -35,8 +35,8 @@ public final class Coordinator {
     /** Each attempt passes the fence of another replica set. */
     private static final int MOST_ATTEMPTS = 5;
 
-    /** A commit of more items in one replica set is cut into pieces, so that other writes get their turn. */
-    private static final int MOST_OF_ONE_ENTRY = 2_000;
+    /** A command of the log has sequence numbers for 1,024 changes, so a larger commit in one replica set is cut into pieces. */
+    private static final int MOST_OF_ONE_ENTRY = 1_000;
 
     /** A store of one process, and a cluster that is not told otherwise. */
     private static final ClusterState CURRENT = ClusterState.EMPTY.withFeatureLevel(FeatureLevel.CURRENT);

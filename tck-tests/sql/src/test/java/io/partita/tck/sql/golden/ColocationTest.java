@@ -80,6 +80,19 @@ class ColocationTest {
         }
     }
 
+    /** Each sale is a row, a guard and a link, so these lie around the most that one entry takes. */
+    @ParameterizedTest
+    @ValueSource(ints = {330, 340, 500, 700})
+    void aLargerTransactionTakesSeveralEntries(int sales) throws SQLException {
+        try (Connection connection = connect(0, "")) {
+            connection.setAutoCommit(false);
+            int before = IDS.get();
+            sell(connection, sales);
+            assertThat(run(connection, "SELECT id FROM sales WHERE code > " + before))
+                    .hasSize(sales);
+        }
+    }
+
     @Test
     void aLockingUpdateSendsNoMessageAtTheLeaderAndThreeElsewhere() throws SQLException {
         List<Long> fewest = new ArrayList<>();
