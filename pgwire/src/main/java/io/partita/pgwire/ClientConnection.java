@@ -174,7 +174,8 @@ final class ClientConnection implements WatchedSession {
         if (reasonToEnd != null) {
             end(reasonToEnd);
         } else if (!isKeyValid.getAsBoolean()) {
-            end(WireError.NOT_ADMITTED.of("the access key was revoked or has expired"));
+            end(WireError.NOT_ADMITTED.of(
+                    "the access key was revoked or has expired, or the server can no longer confirm it"));
         } else if (isDraining && (queries == null || queries.isIdle())) {
             end(WireError.SHUTDOWN.of("the server stops; connect again"));
         }

@@ -466,7 +466,9 @@ public enum ConnectionProperty {
     }
 
     private String range() {
-        return max >= Integer.MAX_VALUE ? "a whole number from " + min : "a whole number from " + min + " to " + max;
+        return max == Integer.MAX_VALUE || max == Long.MAX_VALUE
+                ? "a whole number from " + min
+                : "a whole number from " + min + " to " + max;
     }
 
     /** What a property without choices takes; constants of the enum itself cannot be named in its constructors. */

@@ -175,8 +175,9 @@ final class ServedSession implements SessionService.Listener, WatchedSession {
 
     private void checkUser() {
         if (!user.isValid()) {
-            end(QueryException.of(
-                    new StoreException(ErrorCode.ACCESS_DENIED, "the access key was revoked or has expired")));
+            end(QueryException.of(new StoreException(
+                    ErrorCode.ACCESS_DENIED,
+                    "the access key was revoked or has expired, or the server can no longer confirm it")));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.partita.planner.model.catalog;
 
 import io.partita.engine.api.table.ColumnDefinition;
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.api.table.TableDescription;
 import io.partita.engine.api.table.TableSchema;
@@ -50,7 +51,7 @@ public final class SchemaKinship {
 
     /**
      * The columns that a table has got, if all of them are NULL in a row that does not name them. It is empty if anything else differs
-     * than these, comments, indexes, and changes that admit writes.
+     * than these, comments, indexes, the placement, and changes that admit writes.
      */
     public static Optional<Set<String>> newColumns(TableDefinition then, TableDefinition now) {
         int known = then.columns().size();
@@ -78,6 +79,8 @@ public final class SchemaKinship {
     }
 
     private static TableSchema essence(TableDefinition table, int columns) {
+        Map<String, String> options = new HashMap<>(table.schema().options());
+        options.remove(PlacementOption.TAG);
         return TableRules.of(table.schema())
                 .withChange(null)
                 .withoutNotesOnParts()
@@ -86,7 +89,7 @@ public final class SchemaKinship {
                                 .limit(columns)
                                 .map(column -> column.withComment(null))
                                 .toList(),
-                        table.schema().options(),
+                        options,
                         null));
     }
 }

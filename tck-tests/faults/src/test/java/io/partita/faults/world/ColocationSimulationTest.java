@@ -2,12 +2,17 @@ package io.partita.faults.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.partita.engine.api.ItemStore;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
+import io.partita.engine.api.lock.Lock;
+import io.partita.engine.api.lock.LockMode;
+import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.table.PlacementOption;
 import io.partita.engine.cluster.node.NodeOptions;
 import io.partita.engine.partitions.catalog.Locality;
 import io.partita.engine.partitions.catalog.Partition;
@@ -21,6 +26,7 @@ import io.partita.tck.fixtures.Seeds;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -89,6 +95,39 @@ final class ColocationSimulationTest {
                 writeForASecond(cluster, () -> site);
             }
         });
+    }
+
+    @Test
+    void aHeldRowKeepsItsLeaderAndMovesWithItsLock() {
+        Scheduler.run(Seeds.one(), scheduler -> {
+            WorldCluster cluster = withTable(scheduler, 3);
+            SimulatedSet home = cluster.sets().get(table(cluster).locality().home());
+            int leader = home.leader();
+            ItemStore store = LockingClient.anyProcess(cluster);
+            List<Lock> rows = IntStream.range(0, 8)
+                    .mapToObj(i -> new Lock(Schema.TABLE, ListItems.key("held " + i), LockMode.FOR_NO_KEY_UPDATE))
+                    .toList();
+            List<Integer> homes = store.lock(new LockRequest(LockRequest.Step.TRY, "holder", rows, List.of()))
+                    .homes();
+            for (int second = 0; second < 50; second++) {
+                if (second == 30) {
+                    assertThat(home.leader()).isEqualTo(leader);
+                    TableMover.place(store, Schema.TABLE, PlacementOption.SPREAD);
+                }
+                writeForASecond(cluster, () -> cluster.sites().get((leader + 1) % 3));
+                store.lock(new LockRequest(LockRequest.Step.RENEW, "holder", List.of(), homes));
+                assertThat(rows).noneMatch(row -> isFree(store, row));
+            }
+            assertThat(table(cluster).allReplicaSetIds()).hasSize(3);
+            store.lock(new LockRequest(LockRequest.Step.END, "holder", List.of(), homes));
+            assertThat(rows).allMatch(row -> isFree(store, row));
+        });
+    }
+
+    private static boolean isFree(ItemStore store, Lock row) {
+        return store.lock(new LockRequest(LockRequest.Step.TRY, "rival", List.of(row), List.of()))
+                        .held()
+                == 1;
     }
 
     /** A node's work is the entries that it applies. A machine is saturated if it has to apply every write. */

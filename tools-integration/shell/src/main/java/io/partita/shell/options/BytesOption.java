@@ -19,7 +19,7 @@ public final class BytesOption implements ITypeConverter<Long> {
         Long unit = form.matches() ? UNITS.get(form.group(2)) : null;
         if (unit == null) {
             throw new TypeConversionException(
-                    "'" + text + "' is not a size; write a number and a unit, such as 500MB or 10GB");
+                    "'" + text + "' is not a size; write a whole number and a unit, such as 500MB or 10GB");
         }
         return Long.parseLong(form.group(1)) * unit;
     }

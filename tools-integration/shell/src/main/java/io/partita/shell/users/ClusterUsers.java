@@ -8,6 +8,7 @@ import io.partita.engine.server.identity.CredentialsFile;
 import io.partita.engine.server.identity.Identities;
 import io.partita.shell.options.ClusterContact;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -27,6 +28,10 @@ public record ClusterUsers(CredentialsFile folder, ClusterConsole console, Consu
 
     /** Gives the cluster the users of the folder, unless it has some. Returns whether it has taken them. */
     public boolean takeOver(ClusterContact contact) throws IOException {
+        if (!Files.isDirectory(folder.path().getParent())) {
+            throw new IOException("there is no directory " + folder.path().getParent()
+                    + "; name the one that the node uses, with --data or --credentials");
+        }
         SealedCredentials stored = console.look().state().credentials();
         if (stored.exist()) {
             folder.open(stored.content(), RECORD);

@@ -1,6 +1,7 @@
 package io.partita.shell.users;
 
 import io.partita.engine.api.error.ControlCharacters;
+import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
 import io.partita.engine.server.identity.IdentityException;
 import io.partita.engine.server.policy.PolicyException;
@@ -24,7 +25,13 @@ interface CommandAction {
         } catch (IdentityException | PolicyException refused) {
             return failed(specification, String.valueOf(refused.getMessage()));
         } catch (StoreException ofCluster) {
-            return failed(specification, "the cluster keeps these credentials: " + ofCluster.getMessage());
+            return failed(
+                    specification,
+                    "the cluster keeps these credentials"
+                            + (ofCluster.code() == ErrorCode.UNAVAILABLE
+                                    ? ", and a majority of its metadata set has to be up: "
+                                    : ": ")
+                            + ofCluster.getMessage());
         } catch (NoSuchFileException missing) {
             return failed(specification, "there is no file " + missing.getMessage());
         } catch (AccessDeniedException denied) {

@@ -117,6 +117,10 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
         }
     }
 
+    LockQueues locks() {
+        return locks;
+    }
+
     private Tenure tenure(int id) {
         ClusterState state = metadata.state();
         return new Tenure(

@@ -8,6 +8,7 @@ import io.partita.engine.partitions.catalog.Localities;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.ClusterState;
 import io.partita.engine.partitions.metadata.PlacementPolicy;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,6 +21,8 @@ import java.util.TreeMap;
 final class LeadershipBalance {
     /** How many entries of the log a successor may be behind: they are sent to it before it begins. */
     private static final long MOST_BEHIND = 1_000;
+
+    private static final Duration LONG_TRANSACTION = Duration.ofMillis(500);
 
     private final NodeIdentity identity;
     private final HostedReplicas hosted;
@@ -44,7 +47,11 @@ final class LeadershipBalance {
             HostedReplica group = hosted.group(each.getKey());
             ClusterNode successor = state.node(each.getValue());
             boolean elsewhere = successor != null && !successor.id().equals(identity.name());
-            if (group != null && elsewhere && group.group().isLeader() && handOver(each.getKey(), group, successor)) {
+            if (group != null
+                    && elsewhere
+                    && group.group().isLeader()
+                    && mayLeave(state, group)
+                    && handOver(each.getKey(), group, successor)) {
                 return true;
             }
         }
@@ -84,6 +91,14 @@ final class LeadershipBalance {
                             .look(requests, identity.name(), leaders.get(id)));
         }
         return leaders;
+    }
+
+    /** Only a drain cannot wait for the locks of a long transaction. */
+    private boolean mayLeave(ClusterState state, HostedReplica group) {
+        ClusterNode own = state.node(identity.name());
+        return own == null
+                || own.state() != ClusterNode.State.UP
+                || !group.locks().hasHolderOlderThan(LONG_TRANSACTION);
     }
 
     private boolean handOver(int replicaSetId, HostedReplica group, ClusterNode successor) {

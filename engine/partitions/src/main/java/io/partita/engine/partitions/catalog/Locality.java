@@ -17,7 +17,7 @@ public record Locality(int home, Cause cause) {
     /** The catalog stores these names. */
     public enum Cause {
         NONE("a document table, or older than colocation"),
-        NEW("a SQL table, or a part of SQL's bookkeeping"),
+        NEW("the default for SQL tables"),
         OPTION("the option placement"),
         SIZE("it has outgrown its share of the replica set"),
         LOAD("its leader was saturated, and another node had room");

@@ -9,8 +9,10 @@ import io.partita.engine.api.lock.LockAnswer;
 import io.partita.engine.api.lock.LockAnswer.Obstacle;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
+import io.partita.engine.api.system.SystemTable;
 import io.partita.engine.partitions.catalog.Partition;
 import io.partita.engine.partitions.metadata.TokenHomes;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -73,12 +75,14 @@ public final class LockQueues {
 
         long bytes;
         long heardAt;
+        final long since;
         int keptPlaces;
 
         /** The replica sets to which some of its locks have gone with their rows. */
         List<Integer> heirs = List.of();
 
-        Owner(String id) {
+        Owner(String id, long since) {
+            this.since = since;
             this.id = id;
         }
     }
@@ -159,6 +163,16 @@ public final class LockQueues {
             leave(place);
         }
         return !place.queue.contains(place);
+    }
+
+    /** Whether a transaction has held rows for so long. A new leader would let writers pass it. Advisory locks do not count, because they may never end. */
+    public synchronized boolean hasHolderOlderThan(Duration age) {
+        long now = nanoTime.getAsLong();
+        expire(now);
+        return owners.values().stream()
+                .filter(owner -> now - owner.since > age.toNanos())
+                .flatMap(owner -> owner.places.keySet().stream())
+                .anyMatch(lock -> lock.key() != null && !lock.table().endsWith(SystemTable.ROW_LOCKS.tableName()));
     }
 
     /** Whether it knows all holders of the locks that have to move with their rows. */
@@ -263,7 +277,7 @@ public final class LockQueues {
                 && request.locks().stream().anyMatch(tenure::isElsewhere)) {
             throw new StoreException(ErrorCode.MOVED, "The row of a lock lies in another replica set");
         }
-        Owner owner = owners.computeIfAbsent(request.owner(), Owner::new);
+        Owner owner = owners.computeIfAbsent(request.owner(), id -> new Owner(id, nanoTime.getAsLong()));
         owner.heardAt = nanoTime.getAsLong();
         expire(owner.heardAt);
         LockAnswer answer = switch (request.step()) {

@@ -272,7 +272,9 @@ class RangeCacheTest {
 
                 IntStream.range(0, 30).forEach(scan -> rest(busy.cachedRange(key(0), key(KEYS))));
 
-                assertThat(List.of(isCached(idle), isCached(busy))).containsExactly(false, true);
+                assertThat(isCached(busy)).isTrue();
+                assertThat(idle.ranges().find(key(KEYS / 2), idle.ranges().written()))
+                        .isNull();
             }
             assertThat(busy.get(key(7))).startsWith(key(1));
         }

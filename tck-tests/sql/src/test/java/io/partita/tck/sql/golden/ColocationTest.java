@@ -121,7 +121,13 @@ class ColocationTest {
                     .hasSize(1)
                     .isEqualTo(home);
 
-            run(connection, "ALTER TABLE notes SET (placement = 'spread')");
+            try (Connection writer = connect(2, "")) {
+                writer.setAutoCommit(false);
+                run(writer, "SELECT code FROM notes WHERE id = 1 FOR UPDATE");
+                run(writer, "UPDATE notes SET code = -1 WHERE id = 1");
+                run(connection, "ALTER TABLE notes SET (placement = 'spread')");
+                writer.commit();
+            }
             Eventually.holds(() ->
                     assertThat(partitions(connection, "notes", "replica_set")).hasSize(3));
             assertThat(partitions(connection, "notes", "reason")).containsExactly("the option placement");

@@ -65,7 +65,7 @@ public final class JobRunner {
         makeRoom(job);
         JobRun run = new JobRun(context, records, Objects.requireNonNull(works.get(job.kind())), job);
         String id = JobRecords.id(job.kind(), job.id());
-        if (own.putIfAbsent(id, run) != null) {
+        if (!run.equals(own.merge(id, run, (earlier, next) -> earlier.isOver() ? next : earlier))) {
             throw runs(run);
         }
         boolean isTaken = false;
