@@ -18,7 +18,7 @@ final class MemberStore {
     private static final byte[] START = {};
 
     /** An entry has one command, which takes up to so many numbers, as in a group of Raft. */
-    private static final long NUMBERS = 128;
+    private static final long NUMBERS = 1_024;
 
     private final int replicaSetId;
     private OrderedStore flushed = OrderedStores.inMemory();
@@ -90,6 +90,9 @@ final class MemberStore {
     }
 
     private AnswerEncoding<Result> stage(long number, Command command) {
+        if (command.numbers() > NUMBERS) {
+            throw new AssertionError("A command takes the numbers of the next entry");
+        }
         if (command.standsAlone()) {
             replica.commit(number - 1, true);
         }
