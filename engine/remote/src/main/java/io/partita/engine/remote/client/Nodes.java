@@ -142,6 +142,7 @@ public final class Nodes implements AutoCloseable {
         if (leader != null && takesSessions(leader)) {
             SessionLink link = atOnce(leader, opening);
             if (link != null) {
+                homes.accepted(leader);
                 return link;
             }
             homes.refused(leader);
