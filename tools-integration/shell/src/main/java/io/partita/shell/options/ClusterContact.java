@@ -72,7 +72,10 @@ public record ClusterContact(
         return text.toString();
     }
 
-    /** @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
+    /**
+     * Returns a console, which the caller closes.
+     *
+     * @throws io.partita.engine.api.error.StoreException VALIDATION if the certificates cannot be used */
     public ClusterConsole connect() throws IOException {
         CONNECTIONS.setLevel(Level.OFF);
         MessagingOptions options = MessagingOptions.of(cluster);

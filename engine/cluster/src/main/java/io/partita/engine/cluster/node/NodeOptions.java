@@ -164,7 +164,10 @@ public record NodeOptions(
         return new NodeOptions(consensus, network, partitionsPerTable, indexes, newBudget, part, archive, capacity);
     }
 
-    /** @param bytes of all caches together; 0 leaves them as they are */
+    /**
+     * Sets the size of the caches.
+     *
+     * @param bytes of all caches together; 0 leaves them as they are */
     public NodeOptions withCaches(long bytes) {
         return withBudget(budget.withCaches(bytes));
     }

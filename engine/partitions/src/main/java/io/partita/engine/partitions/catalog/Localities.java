@@ -70,7 +70,10 @@ public final class Localities {
         return sets == null ? Optional.empty() : Optional.of(sets.iterator().next());
     }
 
-    /** @param open the replica sets that take partitions */
+    /**
+     * Where a new table belongs.
+     *
+     * @param open the replica sets that take partitions */
     public Locality ofNew(TableDefinition table, Placement open) {
         String name = ForkName.tableOf(table.name());
         String main = GuardOwners.isGuardTable(name) ? GuardOwners.namesake(name) : GuardOwners.original(name);

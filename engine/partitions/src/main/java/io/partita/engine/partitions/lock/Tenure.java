@@ -22,7 +22,10 @@ public record Tenure(
     /** The only replica of one process never has a predecessor. */
     public static final Tenure ALONE = new Tenure(ClusterState.METADATA_SET_ID, 1, TokenHomes.INITIAL);
 
-    /** @param own the copies that the replica has
+    /**
+     * What a leader knows of the places of rows.
+     *
+     * @param own the copies that the replica has
      * @param ofNode all tables, as far as its node knows them */
     public record Catalogs(Catalog own, Catalog ofNode) {}
 

@@ -23,7 +23,10 @@ public record SealedCredentials(long version, String text) {
         return Base64.getDecoder().decode(text);
     }
 
-    /** @throws StoreException VALIDATION if the content is too large */
+    /**
+     * Returns the version after this one.
+     *
+     * @throws StoreException VALIDATION if the content is too large */
     public SealedCredentials next(byte[] content) {
         if (content.length > MOST_BYTES) {
             throw StoreException.validation(
