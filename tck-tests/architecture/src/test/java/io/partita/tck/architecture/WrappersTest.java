@@ -9,6 +9,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,10 +19,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A wrapper that inherits a default method hides what its target does better, and no result shows that. */
 @Tag("ci")
 class WrappersTest {
+    /** These offer less on purpose. A prefix has no part in its process, and the shortcuts of a store know nothing of uncommitted work. */
+    private static final Map<String, String> WITHHELD = Map.of(
+            "PrefixedStore",
+            "archive shareActivity",
+            "DraftStore",
+            "archive shareActivity begin direct readOptimistically count definition knownDefinition describeKeys children draft settle renew ping",
+            "StatementStore",
+            "archive shareActivity begin direct readOptimistically knownDefinition describeKeys children draft settle renew ping"
+                    + " lock commit transactWrite transactGet openSnapshot release catalogWatch attachments rights databaseSettings visibleViews statistics activity backups capacity regions");
+
     @ParameterizedTest
     @ValueSource(classes = {OrderedStore.class, OrderedStore.State.class, ItemStore.class})
     void noWrapperInheritsADefaultThatATargetOverrides(Class<?> kind) {
-        assertThat(hidden(kind, ProductClasses.loaded())).isEmpty();
+        assertThat(hidden(kind, ProductClasses.loaded()))
+                .hasSameElementsAs(kind == ItemStore.class ? withheld() : List.of());
     }
 
     @Test
@@ -35,6 +47,13 @@ class WrappersTest {
         public Iterator<String> iterator() {
             return target.iterator();
         }
+    }
+
+    private static List<String> withheld() {
+        return WITHHELD.keySet().stream()
+                .flatMap(wrapper ->
+                        Stream.of(WITHHELD.get(wrapper).split(" ", -1)).map(method -> wrapper + "." + method))
+                .toList();
     }
 
     private static List<String> hidden(Class<?> kind, List<Class<?>> classes) {
