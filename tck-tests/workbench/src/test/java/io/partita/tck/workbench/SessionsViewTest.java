@@ -31,8 +31,8 @@ final class SessionsViewTest {
                 ServingProcess far = node(directory, "far", first + 2, first);
                 WorkbenchProcess workbench =
                         new WorkbenchProcess(near.awaitReady().url());
-                Connection forgotten =
-                        DriverManager.getConnection(far.awaitReady().url() + "?dialect=postgresql&edition=2");
+                Connection forgotten = DriverManager.getConnection(
+                        far.awaitReady().url() + "?dialect=postgresql&edition=2&findRouters=false");
                 Connection application = DriverManager.getConnection(near.url() + "?dialect=postgresql&edition=2");
                 Statement holder = forgotten.createStatement();
                 Statement waiter = application.createStatement()) {
