@@ -58,7 +58,7 @@ final class NodeUsers implements Runnable {
         return hasFollowed || node.credentials().known().exist();
     }
 
-    /** Why the node must admit nobody, or null. */
+    /** Why the node must refuse all clients, or null. */
     @Nullable
     String doubt() {
         if (lacksKey) {

@@ -39,7 +39,7 @@ public final class SignedAuthentication implements Authentication {
         this(identities, clock, region, () -> null);
     }
 
-    /** @param doubt says why the users may be out of date, or null. Nobody gets in meanwhile, and clients turn to another node */
+    /** @param doubt says why the users may be out of date, or null. Clients are refused meanwhile, and turn to another node */
     public SignedAuthentication(
             LiveIdentities identities, InstantSource clock, @Nullable String region, Supplier<@Nullable String> doubt) {
         this.doubt = doubt;
