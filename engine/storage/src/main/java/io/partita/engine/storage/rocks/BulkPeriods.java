@@ -1,5 +1,6 @@
 package io.partita.engine.storage.rocks;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.RocksDB;
@@ -28,6 +29,8 @@ final class BulkPeriods {
 
     private final RocksDB database;
     private final AtomicLong bytes = new AtomicLong();
+    private final AtomicBoolean isCalled = new AtomicBoolean();
+    private volatile boolean isUnderWay;
     private int looks;
 
     BulkPeriods(RocksDB database) {
@@ -43,18 +46,34 @@ final class BulkPeriods {
         return true;
     }
 
+    /** Whether a period has to begin before the next look, because a few seconds of a load fill more than the usual files. */
+    boolean isOverdue() {
+        return !isUnderWay && bytes.get() >= LEAST_BYTES && isCalled.compareAndSet(false, true);
+    }
+
+    /** Begins a period, which the next look continues. */
+    void begin() {
+        setUnderWay(bytes.get() >= LEAST_BYTES || isUnderWay);
+        isCalled.set(false);
+    }
+
     /** Begins or ends a period, and returns whether one is under way. */
     boolean look() {
         boolean isBulk = bytes.getAndSet(0) >= LEAST_BYTES;
-        if (isBulk != (looks > 0)) {
-            compactAfter(isBulk ? WAITING_FILES : USUAL_FILES);
-        }
+        setUnderWay(isBulk);
         looks = isBulk ? looks + 1 : 0;
         return isBulk;
     }
 
     boolean delaysReclaiming() {
         return looks % MOST_LOOKS != 0;
+    }
+
+    private void setUnderWay(boolean isBulk) {
+        if (isBulk != isUnderWay) {
+            compactAfter(isBulk ? WAITING_FILES : USUAL_FILES);
+            isUnderWay = isBulk;
+        }
     }
 
     private void compactAfter(int files) {

@@ -4,6 +4,7 @@ import io.partita.engine.api.error.StoreException;
 import io.partita.engine.storage.WriteBatch;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
@@ -60,12 +61,12 @@ final class RocksDatabase implements AutoCloseable {
     static final byte ALL_BEFORE_IS_DURABLE = 'D';
 
     private static final byte[] MARK = {ALL_BEFORE_IS_DURABLE};
+    private static final byte[] NO_MARK = {};
 
     private final RocksDB database;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
     private final WriteOptions unlogged;
-    private final org.rocksdb.WriteBatch changes;
     private final Deque<RocksObject> owned;
     private final LogPadding padding;
     private final DiskReserve reserve;
@@ -84,7 +85,6 @@ final class RocksDatabase implements AutoCloseable {
         synced = own(new WriteOptions().setSync(true).setNoSlowdown(true));
         unsynced = own(new WriteOptions().setSync(false).setNoSlowdown(true));
         unlogged = own(new WriteOptions().setDisableWAL(true).setNoSlowdown(true));
-        changes = own(new org.rocksdb.WriteBatch());
     }
 
     /**
@@ -183,45 +183,37 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Writes all changes or none, and syncs the log if asked. For one thread at a time. */
     void write(WriteBatch batch, boolean sync) throws RocksDBException {
-        changes.clear();
-        if (isAllDurable) {
-            changes.putLogData(MARK);
-        }
-        stage(batch);
-        writeWhenFilesKeepUp(sync ? synced : unsynced);
+        byte[] record = BatchRecord.of(isAllDurable ? MARK : NO_MARK, stage(batch));
+        write(sync ? synced : unsynced, record);
         isAllDurable = sync;
-        padding.written(changes.getDataSize(), sync);
-        reserve.written(changes.getDataSize());
-        changes.clear();
+        padding.written(record.length, sync);
+        reserve.written(record.length);
     }
 
     /** Writes all changes or none, past the log: durable with the next flush. For one thread at a time. */
     void writeUnlogged(WriteBatch batch) throws RocksDBException {
-        changes.clear();
-        stage(batch);
-        writeWhenFilesKeepUp(unlogged);
-        changes.clear();
+        write(unlogged, BatchRecord.of(NO_MARK, stage(batch)));
     }
 
-    private void stage(WriteBatch batch) throws RocksDBException {
-        byte @Nullable [] lastPut = null;
+    /** Reports the deletes of a batch, and returns its changes with an end for each range. */
+    private List<WriteBatch.Change> stage(WriteBatch batch) throws RocksDBException {
+        List<WriteBatch.Change> staged = new ArrayList<>(batch.changes().size());
         for (WriteBatch.Change change : batch.changes()) {
             byte @Nullable [] operand = change.operand();
             if (operand == null) {
-                changes.delete(change.key());
+                staged.add(change);
                 reclaimer.deleted(change.key());
             } else if (change.kind() == WriteBatch.Kind.PUT) {
-                changes.put(change.key(), operand);
-                boolean isLast = lastPut == null || Arrays.compareUnsigned(change.key(), lastPut) > 0;
-                lastPut = isLast ? change.key() : lastPut;
+                staged.add(change);
             } else {
-                byte[] end = operand.length == 0 ? behindAll(lastPut) : operand;
+                byte[] end = operand.length == 0 ? behindAll(staged) : operand;
                 if (Arrays.compareUnsigned(change.key(), end) < 0) {
-                    changes.deleteRange(change.key(), end);
+                    staged.add(new WriteBatch.Change(change.kind(), change.key(), end));
                     reclaimer.deleted(change.key(), end);
                 }
             }
         }
+        return staged;
     }
 
     /** Puts everything that was written into synced files, and links them into a directory that must not exist yet. */
@@ -233,12 +225,18 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
+    private void write(WriteOptions options, byte[] record) throws RocksDBException {
+        try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(record)) {
+            writeWhenFilesKeepUp(options, changes);
+        }
+        reclaimer.written(record.length);
+    }
+
     /** Waits out here while files are written more slowly than changes come, unless they cannot be written at all. */
-    private void writeWhenFilesKeepUp(WriteOptions options) throws RocksDBException {
+    private void writeWhenFilesKeepUp(WriteOptions options, org.rocksdb.WriteBatch changes) throws RocksDBException {
         while (true) {
             try {
                 database.write(options, changes);
-                reclaimer.written(changes.getDataSize());
                 return;
             } catch (RocksDBException e) {
                 if (e.getStatus() == null || e.getStatus().getCode() != Status.Code.Incomplete) {
@@ -263,9 +261,12 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    /** A key behind all that are in the database, and behind one that is about to be. */
-    private byte[] behindAll(byte @Nullable [] key) throws RocksDBException {
-        byte[] last = key == null ? new byte[0] : key;
+    /** A key behind all that are in the database, and behind those that are about to be. */
+    private byte[] behindAll(List<WriteBatch.Change> staged) throws RocksDBException {
+        byte[] last = staged.stream()
+                .map(WriteBatch.Change::key)
+                .max(Arrays::compareUnsigned)
+                .orElse(new byte[0]);
         try (RocksIterator iterator = database.newIterator()) {
             iterator.seekToLast();
             iterator.status();

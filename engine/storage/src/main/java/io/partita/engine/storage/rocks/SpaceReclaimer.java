@@ -79,6 +79,9 @@ final class SpaceReclaimer implements AutoCloseable {
 
     void written(long batchBytes) {
         if (bulk.written(batchBytes)) {
+            if (bulk.isOverdue()) {
+                thread.execute(bulk::begin);
+            }
             wake();
         }
     }
