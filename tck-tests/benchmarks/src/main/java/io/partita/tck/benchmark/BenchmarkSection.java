@@ -29,6 +29,7 @@ enum BenchmarkSection {
     SYSBENCH,
     LOAD,
     BULK,
+    TENFOLD,
     IMPORTS,
     REPLICATED,
     CLUSTER,
@@ -95,6 +96,7 @@ enum BenchmarkSection {
             case SYSBENCH -> new SysbenchRates(settings, report, directory).run();
             case LOAD -> new LoadAndReports(report, directory).run();
             case BULK -> new BulkStatements(settings, report, directory).run();
+            case TENFOLD -> new BulkGrowth(settings, report, directory).run();
             case IMPORTS -> new LoadsBesideRelease(settings, report, directory).run();
             case REPLICATED -> new ReplicatedSql(settings, report, directory).run();
             case CLUSTER -> new ClusterRates(settings, report, directory).run();

@@ -2,12 +2,14 @@ package io.partita.tck.benchmark;
 
 import io.partita.tck.fixtures.FreePorts;
 import io.partita.tck.fixtures.ServingProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A durable server or cluster with edition 2, whose processor time shows when it has finished its work. */
@@ -20,10 +22,6 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
     /** Starts a server of this build or of a release, with a heap of 512 MB. */
     static BulkServer start(Path directory, String classPath) throws Exception {
         int port = FreePorts.one();
-        // The launcher gives these to a server on few cores.
-        String[] tuning = Runtime.getRuntime().availableProcessors() > 4
-                ? new String[0]
-                : new String[] {"-XX:FreqInlineSize=100", "-XX:InlineSmallCode=700"};
         return new BulkServer(
                 List.of(PgbenchRates.server(
                                 Files.createDirectories(directory),
@@ -31,9 +29,27 @@ record BulkServer(List<ServingProcess> processes, int port) implements AutoClose
                                 "--pg-property=scanPolicy=allow",
                                 "--pg-property=edition=2")
                         .of(classPath)
-                        .start(tuning)
+                        .start(tuning())
                         .awaitReady()),
                 port);
+    }
+
+    /** The options that the launcher gives to a server. */
+    private static String[] tuning() throws IOException {
+        List<String> options = new ArrayList<>();
+        if (Runtime.getRuntime().availableProcessors() <= 4) {
+            options.addAll(List.of("-XX:FreqInlineSize=100", "-XX:InlineSmallCode=700"));
+        }
+        Path hugePages = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");
+        if (Files.exists(hugePages) && Files.readString(hugePages).contains("[madvise]")) {
+            options.add("-XX:+UseTransparentHugePages");
+        }
+        return options.toArray(String[]::new);
+    }
+
+    /** For Partita's own driver and commands. */
+    String url() {
+        return processes.get(0).url() + "?edition=2&user=any&password=any";
     }
 
     Connection connect() throws SQLException {

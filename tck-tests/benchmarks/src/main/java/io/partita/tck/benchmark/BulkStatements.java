@@ -11,11 +11,11 @@ import java.util.concurrent.FutureTask;
 
 /** The statements of a migration on a large table, beside PostgreSQL. A second connection reads one row meanwhile. */
 record BulkStatements(Settings settings, Report report, Path directory) {
-    private static final int WARM_UP_ROWS = 200_000;
+    static final int WARM_UP_ROWS = 200_000;
     private static final long READ_EVERY_MILLIS = 20;
     private static final String READ = "SELECT n FROM orders WHERE id = 1";
-    private static final String COPY = "COPY orders FROM STDIN";
-    private static final List<String> STATEMENTS = List.of(
+    static final String COPY = "COPY orders FROM STDIN";
+    static final List<String> STATEMENTS = List.of(
             COPY,
             "CREATE INDEX ON orders (buyer)",
             "CREATE UNIQUE INDEX ON orders (code)",
@@ -60,9 +60,13 @@ record BulkStatements(Settings settings, Report report, Path directory) {
                         "  %-62s %10.2f %8.2f %6.2f %7.1f %10.1f %13.3f",
                         sql, their, our.get(), their / our.get(), cpu, server.awaitIdle(), longest);
             }
-            Orders.requireRows(ours, "copied", rows);
-            Orders.requireRows(ours, "orders WHERE n = id % 100 + 1", rows / 2);
+            requireResults(ours, rows);
         }
+    }
+
+    static void requireResults(Connection connection, int rows) throws SQLException {
+        Orders.requireRows(connection, "copied", rows);
+        Orders.requireRows(connection, "orders WHERE n = id % 100 + 1", rows / 2);
     }
 
     private static double seconds(Connection connection, String sql, Path file, boolean isInBlock)

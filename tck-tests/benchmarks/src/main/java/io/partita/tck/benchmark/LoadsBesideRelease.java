@@ -37,16 +37,12 @@ record LoadsBesideRelease(Settings settings, Report report, Path directory) {
     private Map<String, Double> measure(String name, String classPath) throws Exception {
         try (BulkServer server = BulkServer.start(directory.resolve(name), classPath);
                 Connection port = server.connect();
-                Connection own = BesideRelease.driver(classPath).connect(url(server), new Properties())) {
+                Connection own = BesideRelease.driver(classPath).connect(server.url(), new Properties())) {
             Loads loads = new Loads(server, classPath, port, own, new LinkedHashMap<>());
             loads.run(directory, Math.min(settings.rows(), WARM_UP_ROWS));
             loads.run(directory, settings.rows());
             return loads.seconds();
         }
-    }
-
-    private static String url(BulkServer server) {
-        return server.processes().get(0).url() + "?edition=2&user=any&password=any";
     }
 
     private record Loads(
@@ -104,7 +100,7 @@ record LoadsBesideRelease(Settings settings, Report report, Path directory) {
                             "import",
                             file.toString(),
                             "--url",
-                            url(server),
+                            server.url(),
                             "--table",
                             "orders")
                     .redirectErrorStream(true)

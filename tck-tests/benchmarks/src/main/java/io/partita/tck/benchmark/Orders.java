@@ -16,6 +16,8 @@ import org.postgresql.PGConnection;
 
 /** The rows of {@link BulkStatements} and {@link LoadsBesideRelease}. Their codes are distinct, and in no order. */
 final class Orders {
+    static final String COPY = "COPY orders FROM STDIN (FORMAT csv, HEADER)";
+
     private static final String TABLE =
             "CREATE TABLE orders (id INT PRIMARY KEY, buyer INT, n INT, code TEXT, town TEXT, note TEXT)";
     private static final int BUYERS = 5_000;
@@ -57,10 +59,7 @@ final class Orders {
 
     static void copy(Connection connection, Path file) throws SQLException, IOException {
         try (InputStream rows = Files.newInputStream(file)) {
-            connection
-                    .unwrap(PGConnection.class)
-                    .getCopyAPI()
-                    .copyIn("COPY orders FROM STDIN (FORMAT csv, HEADER)", rows);
+            connection.unwrap(PGConnection.class).getCopyAPI().copyIn(COPY, rows);
         }
     }
 
