@@ -14,6 +14,7 @@ import io.partita.engine.messaging.MessagingOptions;
 import io.partita.engine.partitions.backup.ArchiveOptions;
 import io.partita.engine.partitions.backup.BackedUpStore;
 import io.partita.engine.partitions.capacity.CapacityOptions;
+import io.partita.engine.partitions.metadata.ClusterIdentity;
 import io.partita.engine.partitions.metadata.ClusterNode;
 import io.partita.engine.partitions.metadata.NodeRegistration.Role;
 import io.partita.engine.server.identity.CredentialsFile;
@@ -352,10 +353,12 @@ public final class NodeCommand extends EngineCommand {
         }
         List<RouterAddress> routers = new ArrayList<>();
         HostAndPort here = clients();
-        routers.add(new RouterAddress(zone, here == null ? null : here.toString()));
+        ClusterIdentity joined = started.state().identity();
+        String id = joined == null ? "" : joined.id();
+        routers.add(new RouterAddress(zone, here == null ? null : here.toString(), id));
         for (ClusterNode node : started.routers()) {
             if (!node.id().equals(name)) {
-                routers.add(new RouterAddress(node.zone(), node.registration().clients()));
+                routers.add(new RouterAddress(node.zone(), node.registration().clients(), id));
             }
         }
         return routers;

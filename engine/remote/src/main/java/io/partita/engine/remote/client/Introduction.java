@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * hyphen for an address that it does not know.
  *
  * @param own the one that answers, or null if it says nothing of that kind
+ * @param cluster the id of its cluster; empty for a single server, and for a node of release 0.5.0 or earlier
  */
-record Introduction(@Nullable NodeLocation own, List<NodeLocation> others) {
-    static final Introduction NOTHING = new Introduction(null, List.of());
+record Introduction(@Nullable NodeLocation own, List<NodeLocation> others, String cluster) {
+    static final Introduction NOTHING = new Introduction(null, List.of(), "");
 
     private static final int MOST = 256;
     private static final Pattern LINE =
@@ -24,7 +25,7 @@ record Introduction(@Nullable NodeLocation own, List<NodeLocation> others) {
     record NodeLocation(String zone, @Nullable HostAndPort address) {}
 
     /** Lines that are something else are passed over. */
-    static Introduction parse(String text) {
+    static Introduction parse(String text, String cluster) {
         List<NodeLocation> places = new ArrayList<>();
         for (String line : text.split("\n", MOST)) {
             Matcher matcher = LINE.matcher(line);
@@ -40,6 +41,11 @@ record Introduction(@Nullable NodeLocation own, List<NodeLocation> others) {
                 .filter(node -> node.address() != null)
                 .distinct()
                 .toList();
-        return new Introduction(places.get(0), others);
+        return new Introduction(places.get(0), others, cluster);
+    }
+
+    /** Whether this shows that its sender is no node of a cluster with an id. */
+    boolean isOutside(String id) {
+        return !id.isEmpty() && (own == null || !(cluster.isEmpty() || cluster.equals(id)));
     }
 }

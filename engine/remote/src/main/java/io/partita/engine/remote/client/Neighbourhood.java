@@ -27,6 +27,10 @@ final class Neighbourhood {
     /** What the named ones call themselves. */
     private final Map<NodeClient, HostAndPort> aliases = new HashMap<>();
 
+    /** The advertised addresses at which another server answers, as behind a tunnel. They get no request. */
+    private final Set<NodeClient> strangers = new HashSet<>();
+
+    private String cluster = "";
     private volatile List<NodeClient> order;
     private volatile Map<String, NodeClient> byOwnAddress = Map.of();
 
@@ -53,7 +57,7 @@ final class Neighbourhood {
      * Learns what nodes have said.
      *
      * @param making makes a node of an address that nobody has named
-     * @return those that are new
+     * @return those that have yet to show that they belong to the cluster
      */
     List<NodeClient> learn(Map<NodeClient, Introduction> introductions, Function<HostAndPort, NodeClient> making) {
         Set<NodeLocation> others = new HashSet<>();
@@ -66,24 +70,39 @@ final class Neighbourhood {
                 }
             }
             others.addAll(introduction.others());
+            cluster = introduction.cluster().isEmpty() ? cluster : introduction.cluster();
         });
-        List<NodeClient> made = new ArrayList<>();
+        List<NodeClient> unconfirmed = new ArrayList<>(strangers);
         for (NodeLocation other : others) {
             HostAndPort address = Objects.requireNonNull(other.address());
             if (!isNamed(address) && !found.containsKey(address) && found.size() < MOST_FOUND) {
                 NodeClient node = making.apply(address);
                 found.put(address, node);
-                made.add(node);
+                unconfirmed.add(node);
             }
             all().stream().filter(node -> isAt(node, address)).forEach(node -> zones.put(node, other.zone()));
         }
+        publish();
+        return unconfirmed;
+    }
+
+    /** Notes what has answered at the address of a node, and returns whether it may get requests. The URL's own nodes always may. */
+    boolean admit(NodeClient node, Introduction introduction) {
+        boolean isStranger = !named.contains(node) && introduction.isOutside(cluster);
+        if (isStranger ? strangers.add(node) : strangers.remove(node)) {
+            publish();
+        }
+        return !isStranger;
+    }
+
+    private void publish() {
         order = sorted();
         Map<String, NodeClient> addressed = new HashMap<>();
         found.forEach((address, node) -> addressed.put(address.toString(), node));
         aliases.forEach((node, address) ->
                 addressed.merge(address.toString(), node, (one, other) -> named.contains(one) ? one : other));
+        addressed.values().removeAll(strangers);
         byOwnAddress = addressed;
-        return made;
     }
 
     /** The node that gives itself an address, or null. A client that has named its zone keeps its sessions there. */
@@ -100,7 +119,7 @@ final class Neighbourhood {
         List<NodeClient> all = new ArrayList<>(named);
         found.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(Comparator.comparing(HostAndPort::toString)))
-                .filter(entry -> !isNamed(entry.getKey()))
+                .filter(entry -> !isNamed(entry.getKey()) && !strangers.contains(entry.getValue()))
                 .forEach(entry -> all.add(entry.getValue()));
         if (zone.isEmpty()) {
             return List.copyOf(all);

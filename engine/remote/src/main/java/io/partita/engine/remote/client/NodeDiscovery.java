@@ -139,7 +139,7 @@ final class NodeDiscovery implements AutoCloseable {
         URI address = Objects.requireNonNull(node.address());
         long begin = liveness.now();
         Prober.Finding finding = prober.ask(address);
-        if (finding.sign() == Prober.Sign.ALIVE) {
+        if (finding.sign() == Prober.Sign.ALIVE && admit(node, finding.introduction())) {
             liveness.beat();
         } else if (!liveness.hasBeatSince(begin)) {
             if (finding.sign() == Prober.Sign.NONE) {
@@ -157,8 +157,8 @@ final class NodeDiscovery implements AutoCloseable {
 
     private void lookAround(NodeClient from) {
         Introduction told = judge(from, from.liveness());
-        for (NodeClient node :
-                learn(Map.of(from, cluster.discovers() ? told : new Introduction(told.own(), List.of())))) {
+        for (NodeClient node : learn(
+                Map.of(from, cluster.discovers() ? told : new Introduction(told.own(), List.of(), told.cluster())))) {
             begin(() -> examine(node));
         }
     }
@@ -169,6 +169,10 @@ final class NodeDiscovery implements AutoCloseable {
         List<NodeClient> found = neighbourhood.learn(introductions, making);
         found.forEach(node -> node.liveness().suspect());
         return found;
+    }
+
+    private synchronized boolean admit(NodeClient node, Introduction introduction) {
+        return neighbourhood.admit(node, introduction);
     }
 
     @Override

@@ -62,7 +62,10 @@ final class Prober implements AutoCloseable {
         }
         try (InputStream stream = body.get()) {
             String text = new String(stream.readNBytes(MOST_BYTES), UTF_8);
-            return response.httpResponse().isSuccessful() ? Introduction.parse(text) : Introduction.NOTHING;
+            String cluster = response.httpResponse()
+                    .firstMatchingHeader("X-Partita-Cluster")
+                    .orElse("");
+            return response.httpResponse().isSuccessful() ? Introduction.parse(text, cluster) : Introduction.NOTHING;
         }
     }
 

@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Routers of one cluster, which tell of each other, over one store; and one that stands still. */
 @Tag("ci")
@@ -59,11 +61,15 @@ final class SeveralRoutersTest {
 
     private final class Router implements AutoCloseable {
         private final String zone;
+        private final String cluster;
         private final AtomicInteger answers = new AtomicInteger();
+        private final AtomicInteger probes = new AtomicInteger();
         private final PartitaServer server;
 
-        Router(String zone) throws IOException {
+        /** @param cluster empty for a single server, which names no node */
+        Router(String zone, String cluster) throws IOException {
             this.zone = zone;
+            this.cluster = cluster;
             InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
             this.server = PartitaServer.open(
                     behind,
@@ -75,12 +81,15 @@ final class SeveralRoutersTest {
         }
 
         private List<RouterAddress> told() {
-            return Stream.concat(Stream.of(place()), places.stream().filter(other -> !other.equals(place())))
-                    .toList();
+            probes.incrementAndGet();
+            return cluster.isEmpty()
+                    ? List.of()
+                    : Stream.concat(Stream.of(place()), places.stream().filter(other -> !other.equals(place())))
+                            .toList();
         }
 
         private RouterAddress place() {
-            return new RouterAddress(zone, "127.0.0.1:" + server.address().getPort());
+            return new RouterAddress(zone, "127.0.0.1:" + server.address().getPort(), cluster);
         }
 
         URI address() {
@@ -96,7 +105,7 @@ final class SeveralRoutersTest {
     @BeforeEach
     void begin() throws IOException {
         for (String zone : List.of("a", "b", "c")) {
-            routers.add(new Router(zone));
+            routers.add(new Router(zone, "ours"));
         }
         behind.createTable(TableDefinition.of("things", Samples.PK));
         behind.write(PLAIN);
@@ -147,6 +156,21 @@ final class SeveralRoutersTest {
             int answered = routers.get(1).answers.get();
             assertThat(store.listTables()).containsExactly("things");
             assertThat(routers.get(1).answers.get()).isEqualTo(answered + 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"theirs", ""})
+    void anotherServerAtAnAdvertisedAddressGetsNoRequest(String cluster) throws IOException {
+        try (Router stranger = new Router("d", cluster);
+                ItemStore zoned = store(
+                        new Cluster("d", true, DEFAULT_SILENCE), routers.get(0).address())) {
+            for (int i = 0; i < 200 || stranger.probes.get() == 0; i++) {
+                zoned.write(CONDITIONAL);
+            }
+            routers.forEach(Router::close);
+            assertThat(failure(zoned::listTables).code()).isEqualTo(ErrorCode.UNAVAILABLE);
+            assertThat(stranger.answers).hasValue(0);
         }
     }
 

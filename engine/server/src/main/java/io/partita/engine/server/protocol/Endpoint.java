@@ -47,6 +47,7 @@ public final class Endpoint implements HttpService {
 
     static final String ROUTERS = "/routers";
     private static final String SNAPSHOT_HEADER = "X-Partita-Snapshot";
+    private static final String CLUSTER_HEADER = "X-Partita-Cluster";
     private static final String PLAIN_JSON = "application/json";
     private static final String SCALING_JSON = "application/x-amz-json-1.1";
 
@@ -142,7 +143,7 @@ public final class Endpoint implements HttpService {
         if (call.method().equals("GET")) {
             String path = call.target().replaceFirst("\\?.*", "");
             if (path.equals("/") || call.target().equals(ROUTERS)) {
-                return Replies.text(200, "text/plain", path.equals(ROUTERS) ? routers() : greeting);
+                return path.equals(ROUTERS) ? routers() : Replies.text(200, "text/plain", greeting);
             }
         }
         return isProper(call)
@@ -155,8 +156,16 @@ public final class Endpoint implements HttpService {
     }
 
     /** A line for each: its zone, and where it answers. Nobody is asked who they are: it is no secret where to ask. */
-    private String routers() {
-        return routers.get().stream().map(RouterAddress::line).collect(Collectors.joining());
+    private HttpReply routers() {
+        List<RouterAddress> all = routers.get();
+        return Replies.text(
+                        200, "text/plain", all.stream().map(RouterAddress::line).collect(Collectors.joining()))
+                .withHeaders(all.stream()
+                        .map(RouterAddress::cluster)
+                        .filter(id -> !id.isEmpty())
+                        .limit(1)
+                        .map(id -> Map.entry(CLUSTER_HEADER, id))
+                        .toList());
     }
 
     private static String mediaType(@Nullable String contentType) {
