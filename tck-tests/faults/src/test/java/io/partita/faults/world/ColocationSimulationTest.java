@@ -124,6 +124,40 @@ final class ColocationSimulationTest {
         });
     }
 
+    @Test
+    void aChangeOfLeaderTakesNoLockFromAShortTransaction() {
+        Scheduler.run(Seeds.one(), scheduler -> {
+            WorldCluster cluster = withTable(scheduler, 3);
+            SimulatedSet home = cluster.sets().get(table(cluster).locality().home());
+            int wanted = (home.leader() + 1) % 3;
+            Site site = cluster.sites().get(wanted);
+            for (int number = 0; number < 1_000 && home.leader() != wanted; number++) {
+                String owner = "transaction " + number;
+                while (lock(cluster, site, LockRequest.Step.TRY, owner) == 0) {
+                    scheduler.pause(LockRequest.WAIT);
+                }
+                for (int i = 0; i < 5; i++) {
+                    write(cluster, site, number);
+                }
+                assertThat(lock(cluster, site, LockRequest.Step.CHECK, owner))
+                        .as(owner)
+                        .isOne();
+                assertThat(lock(cluster, site, LockRequest.Step.END, owner)).isZero();
+            }
+            assertThat(home.leader()).isEqualTo(wanted);
+        });
+    }
+
+    /** Takes a step on one row, and returns how many locks the answer counts. */
+    private static int lock(WorldCluster cluster, Site site, LockRequest.Step step, String owner) {
+        List<Lock> row = step == LockRequest.Step.END
+                ? List.of()
+                : List.of(new Lock(Schema.TABLE, ListItems.key("held"), LockMode.FOR_NO_KEY_UPDATE));
+        return new Asking<>(cluster, site, node -> node.store().lock(new LockRequest(step, owner, row, List.of())))
+                .answer()
+                .held();
+    }
+
     private static boolean isFree(ItemStore store, Lock row) {
         return store.lock(new LockRequest(LockRequest.Step.TRY, "rival", List.of(row), List.of()))
                         .held()

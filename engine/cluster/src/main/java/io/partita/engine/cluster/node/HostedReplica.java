@@ -32,6 +32,7 @@ import io.partita.engine.partitions.replicaset.ReplicaSet;
 import io.partita.engine.partitions.replicaset.WriteOrder;
 import io.partita.engine.partitions.replication.StampingGroup;
 import io.partita.engine.partitions.transaction.Participants;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -45,8 +46,13 @@ import org.jspecify.annotations.Nullable;
  * that are to go there.
  */
 final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, AutoCloseable {
+    /** A change of leader waits so long for a transaction that holds rows. */
+    static final Duration SHORT_TRANSACTION = Duration.ofMillis(500);
+
     /** How far the time of a set without writes falls behind before its leader closes a later one. */
     private static final long IDLE_MICROS = TimeUnit.SECONDS.toMicros(2);
+
+    private static final Duration LOOK_FOR_HOLDERS = Duration.ofMillis(10);
 
     private final ConsensusGroup group;
     private final PausingGroup writes;
@@ -119,6 +125,23 @@ final class HostedReplica implements WitnessedGroup.Leader, MarkedGroup.Member, 
 
     LockQueues locks() {
         return locks;
+    }
+
+    /**
+     * Lets the transactions that hold rows end, and puts off new ones until shortly afterwards. A new leader knows no locks, so a writer could
+     * pass a holder there and fail its commit. Returns false if a holder is left after the time of a short transaction.
+     */
+    boolean drainLocks() {
+        locks.drainFor(SHORT_TRANSACTION.multipliedBy(2));
+        for (long looks = SHORT_TRANSACTION.dividedBy(LOOK_FOR_HOLDERS);
+                locks.hasHolderOlderThan(Duration.ZERO);
+                looks--) {
+            if (looks == 0) {
+                return false;
+            }
+            waiting.pause(LOOK_FOR_HOLDERS);
+        }
+        return true;
     }
 
     private Tenure tenure(int id) {

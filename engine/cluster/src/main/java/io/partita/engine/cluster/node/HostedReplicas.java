@@ -78,7 +78,12 @@ final class HostedReplicas implements HostedReplicaSets, AutoCloseable {
 
     /** Hands the leadership of everything to others, who learn of it while this process still answers. */
     void handOver() {
-        List.copyOf(groups.values()).forEach(group -> group.group().handOver());
+        for (HostedReplica replica : List.copyOf(groups.values())) {
+            if (replica.group().isLeader()) {
+                boolean unused = replica.drainLocks();
+            }
+            replica.group().handOver();
+        }
     }
 
     /** Some number of each, by its id. */

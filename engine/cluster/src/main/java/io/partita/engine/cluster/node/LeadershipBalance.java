@@ -22,8 +22,6 @@ final class LeadershipBalance {
     /** How many entries of the log a successor may be behind: they are sent to it before it begins. */
     private static final long MOST_BEHIND = 1_000;
 
-    private static final Duration LONG_TRANSACTION = Duration.ofMillis(500);
-
     private final NodeIdentity identity;
     private final HostedReplicas hosted;
     private final ClusterView view;
@@ -50,7 +48,7 @@ final class LeadershipBalance {
             if (group != null
                     && elsewhere
                     && group.group().isLeader()
-                    && mayLeave(state, group)
+                    && (mustLeave() || !group.locks().hasHolderOlderThan(HostedReplica.SHORT_TRANSACTION))
                     && handOver(each.getKey(), group, successor)) {
                 return true;
             }
@@ -94,11 +92,9 @@ final class LeadershipBalance {
     }
 
     /** Only a drain cannot wait for the locks of a long transaction. */
-    private boolean mayLeave(ClusterState state, HostedReplica group) {
-        ClusterNode own = state.node(identity.name());
-        return own == null
-                || own.state() != ClusterNode.State.UP
-                || !group.locks().hasHolderOlderThan(LONG_TRANSACTION);
+    private boolean mustLeave() {
+        ClusterNode own = view.state().node(identity.name());
+        return own == null || own.state() != ClusterNode.State.UP;
     }
 
     private boolean handOver(int replicaSetId, HostedReplica group, ClusterNode successor) {
@@ -106,6 +102,9 @@ final class LeadershipBalance {
             HostAndPort address = HostAndPort.parse(successor.registration().messages());
             long applied = view.await(client.applied(address, replicaSetId));
             if (applied + MOST_BEHIND < group.group().appliedEntry()) {
+                return false;
+            } else if (!group.drainLocks() && !mustLeave()) {
+                group.locks().drainFor(Duration.ZERO);
                 return false;
             }
             group.group()

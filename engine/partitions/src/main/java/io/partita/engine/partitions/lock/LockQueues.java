@@ -57,6 +57,7 @@ public final class LockQueues {
     private final Supplier<Tenure> tenures;
     private Tenure tenure;
     private long graceEnd;
+    private long drainEnd;
     private long bytes;
     private long sweptAt;
 
@@ -84,6 +85,10 @@ public final class LockQueues {
         Owner(String id, long since) {
             this.since = since;
             this.id = id;
+        }
+
+        boolean hasRows() {
+            return places.keySet().stream().anyMatch(LockQueues::isOfRow);
         }
     }
 
@@ -136,6 +141,7 @@ public final class LockQueues {
         this.tenure = first;
         this.sweptAt = nanoTime.getAsLong();
         this.graceEnd = sweptAt;
+        this.drainEnd = sweptAt;
     }
 
     /** Begins the grace period if the tenure is a new one. Another leader may have granted the kept locks since, so they go. */
@@ -170,9 +176,17 @@ public final class LockQueues {
         long now = nanoTime.getAsLong();
         expire(now);
         return owners.values().stream()
-                .filter(owner -> now - owner.since > age.toNanos())
-                .flatMap(owner -> owner.places.keySet().stream())
-                .anyMatch(lock -> lock.key() != null && !lock.table().endsWith(SystemTable.ROW_LOCKS.tableName()));
+                .filter(owner -> now - owner.since >= age.toNanos())
+                .anyMatch(Owner::hasRows);
+    }
+
+    private static boolean isOfRow(Lock lock) {
+        return lock.key() != null && !lock.table().endsWith(SystemTable.ROW_LOCKS.tableName());
+    }
+
+    /** For so long, only transactions that hold or await a row get further ones. The others ask again, as in a grace period. */
+    public synchronized void drainFor(Duration time) {
+        drainEnd = nanoTime.getAsLong() + time.toNanos();
     }
 
     /** Whether it knows all holders of the locks that have to move with their rows. */
@@ -322,7 +336,7 @@ public final class LockQueues {
         int held = 0;
         for (Lock lock : request.locks()) {
             Place known = owner.places.get(lock);
-            if (known == null && lock.isKept() && (isInGrace() || !tenure.covers(lock))) {
+            if (known == null && isPutOff(owner, lock)) {
                 return LockAnswer.of(held, Obstacle.RECOVERING);
             }
             Place place = known == null ? join(owner, lock) : known;
@@ -340,6 +354,11 @@ public final class LockQueues {
             held++;
         }
         return LockAnswer.of(held, Obstacle.NONE);
+    }
+
+    private boolean isPutOff(Owner owner, Lock lock) {
+        return (lock.isKept() && (isInGrace() || !tenure.covers(lock)))
+                || (owner.heardAt - drainEnd < 0 && isOfRow(lock) && !owner.hasRows());
     }
 
     /** The lock of a write that was granted meanwhile stays beside a reclaimed one. If that write commits, the holder fails at its own commit. */

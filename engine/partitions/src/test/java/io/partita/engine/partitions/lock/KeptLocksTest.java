@@ -11,6 +11,7 @@ import io.partita.engine.api.lock.LockMode;
 import io.partita.engine.api.lock.LockRequest;
 import io.partita.engine.api.lock.LockRequest.Step;
 import io.partita.engine.partitions.metadata.TokenHomes;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,21 @@ class KeptLocksTest {
         answer("rival", Step.END);
         assertThat(ask("holder", Step.RECLAIM)).isEqualTo(Obstacle.TAKEN);
         assertThat(ask("driver", Step.FIND)).isEqualTo(Obstacle.NONE);
+    }
+
+    @Test
+    void aDrainPutsOffOnlyTransactionsWithoutRows() {
+        Lock other = new Lock("t", PrimaryKey.of(AttributeValue.of(2)), LockMode.FOR_NO_KEY_UPDATE);
+        queues.drainFor(Duration.ofSeconds(1));
+        assertThat(answer("newcomer", Step.TRY, other).obstacle()).isEqualTo(Obstacle.RECOVERING);
+        assertThat(answer("holder", Step.TRY, other).held()).isOne();
+        answer("holder", Step.END);
+        assertThat(ask("rival", Step.POLL)).isEqualTo(Obstacle.NONE);
+        assertThat(queues.hasHolderOlderThan(Duration.ZERO)).isTrue();
+        answer("rival", Step.END);
+        assertThat(queues.hasHolderOlderThan(Duration.ZERO)).isFalse();
+        now += Duration.ofSeconds(1).toNanos();
+        assertThat(answer("newcomer", Step.TRY, other).held()).isOne();
     }
 
     @Test
