@@ -137,9 +137,10 @@ class ArchiveIT {
     }
 
     @Test
-    void theLauncherLimitsInliningOnlyForAServerThatWantsIt() throws Exception {
+    void theLauncherLimitsInliningOnlyForAServerOrNodeThatWantsIt() throws Exception {
         String flags = "JAVA_OPTS='-XX:+PrintCommandLineFlags -Dpartita.compiler=%s -version' partita %s 2>&1";
         assertThat(run(flags.formatted("quick", "server"))).contains("FreqInlineSize=100");
+        assertThat(run(flags.formatted("quick", "node"))).contains("FreqInlineSize=100");
         assertThat(run(flags.formatted("full", "server"))).doesNotContain("FreqInlineSize");
         assertThat(run(flags.formatted("quick", "sql"))).doesNotContain("FreqInlineSize");
     }
