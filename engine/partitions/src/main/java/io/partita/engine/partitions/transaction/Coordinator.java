@@ -204,22 +204,18 @@ public final class Coordinator {
         if (isAlone() && guards.ranges().isEmpty()) {
             return writeTogether(parts, home);
         }
-        Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
         Map<Integer, SetWrites> shares = SetWrites.of(parts);
+        int mostOfOneEntry =
+                cluster.get().featureLevel() >= FeatureLevel.RUNS ? MOST_OF_ONE_ENTRY : Participants.PIECE_ITEMS;
         if (shares.size() == 1
                 && guards.ranges().isEmpty()
-                && parts.size() > Participants.PIECE_ITEMS
-                && parts.size() <= MOST_OF_ONE_ENTRY
-                && cluster.get().featureLevel() >= FeatureLevel.RUNS
-                && shares.values().iterator().next().pieces(MOST_OF_ONE_ENTRY).size() == 1) {
+                && parts.size() <= mostOfOneEntry
+                && shares.values().iterator().next().pieces(mostOfOneEntry).size() == 1) {
             return writeTogether(parts, home);
         }
+        Map<Integer, List<SetWrites>> pieces = new TreeMap<>();
         shares.forEach((replicaSetId, writes) ->
                 pieces.put(replicaSetId, isAlone() ? List.of(writes) : writes.pieces(Participants.PIECE_ITEMS)));
-        if (guards.ranges().isEmpty()
-                && pieces.values().stream().mapToInt(List::size).sum() == 1) {
-            return writeTogether(parts, home);
-        }
         boolean addsChildren = !isAlone()
                 && cluster.get().featureLevel() >= FeatureLevel.ORDERED_KEYS
                 && parts.stream().map(Part::write).anyMatch(SharedLocks::replacesStamp);
