@@ -36,12 +36,15 @@ final class WarmUp {
             "SELECT w.a FROM warm w WHERE w.p = 'a' AND EXISTS (SELECT 1 FROM warm v WHERE v.p = w.s AND v.n > 1)",
             "SELECT a, ROW_NUMBER() OVER (ORDER BY s) FROM warm WHERE p = 'a' UNION SELECT a, n FROM warm WHERE p = 'b'");
 
+    /** A short program that runs no queries sets it to false. */
+    private static final String PROPERTY = "partita.warmUp";
+
     private static final AtomicBoolean DONE = new AtomicBoolean();
 
     private WarmUp() {}
 
     static void once() {
-        if (DONE.compareAndSet(false, true)) {
+        if (!"false".equals(System.getProperty(PROPERTY)) && DONE.compareAndSet(false, true)) {
             try {
                 run();
             } catch (LinkageError unloaded) {

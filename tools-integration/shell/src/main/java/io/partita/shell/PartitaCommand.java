@@ -61,6 +61,10 @@ public final class PartitaCommand implements Runnable {
 
     /** Runs a command and ends the process with its exit code: {@link ExitCode}. */
     public static void main(String[] arguments) {
+        if (arguments.length > 0 && arguments[0].equals("import")) {
+            // An import plans no query, so loading the optimizer would only take processor time from it.
+            System.setProperty("partita.warmUp", "false");
+        }
         // Without this, the network library of Raft begins a node's output with a warning about its own logging.
         System.setProperty("sofa.middleware.log.internal.level", "ERROR");
         System.exit(run(arguments));

@@ -5,6 +5,7 @@ import io.partita.engine.api.backup.Job;
 import io.partita.engine.api.backup.JobWork;
 import io.partita.engine.api.error.ErrorCode;
 import io.partita.engine.api.error.StoreException;
+import io.partita.engine.api.item.AttributeValue;
 import io.partita.engine.api.item.Item;
 import io.partita.engine.api.pace.GrowingPause;
 import java.time.Duration;
@@ -99,6 +100,8 @@ final class JobRun implements JobWork.Run {
 
     @Override
     public void put(Item item) {
+        // The writing thread has more to do, so this one decodes the item for its validation.
+        Map<String, AttributeValue> unused = item.attributes();
         Objects.requireNonNull(loader).add(item, item.sizeBytes());
     }
 
