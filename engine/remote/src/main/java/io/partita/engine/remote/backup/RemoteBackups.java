@@ -46,8 +46,11 @@ import software.amazon.awssdk.services.dynamodb.model.TableStatus;
 
 /** Backups and restores with the operations of the protocol, and with those that only a Partita server knows. Safe to share between threads. */
 public final class RemoteBackups implements Backups {
-    /** The pause before a job is looked at again grows up to that of this many looks at a table. */
-    private static final int LOOKS = 6;
+    /** The pause between two looks at a job of the service is that after so many looks at a table. */
+    private static final int LOOKS_AT_SERVICE = 12;
+
+    /** The same for a Partita server, which ends many jobs within a second. */
+    private static final int LOOKS_AT_PARTITA = 4;
 
     /** With the default pauses, about a minute. */
     private static final int LOOKS_AT_A_NEW_TABLE = 38;
@@ -293,7 +296,7 @@ public final class RemoteBackups implements Backups {
     public Progress follow(Job.Kind kind, String table, String label) {
         Progress progress = probe.isPartita() ? ofPartita(kind, table, label) : ofService(kind, table, label);
         if (!progress.isDone()) {
-            backoff.pause(probe.isPartita() ? LOOKS : 2 * LOOKS);
+            backoff.pause(probe.isPartita() ? LOOKS_AT_PARTITA : LOOKS_AT_SERVICE);
         }
         return progress;
     }

@@ -3,6 +3,7 @@ package io.partita.engine.storage.rocks;
 import io.partita.engine.api.file.OwnerAccess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
@@ -20,6 +21,8 @@ final class DiskReserve {
     private static final long LEAST_BYTES = 16 << 20;
 
     private static final int STEP_BYTES = 1 << 20;
+    private static final int WRITE_BYTES = 64 << 10;
+    private static final int BLOCK_BYTES = 4 << 10;
 
     private final DataDirectory directory;
     private final Path file;
@@ -89,6 +92,24 @@ final class DiskReserve {
         return !isSpent;
     }
 
+    /** A step is too long to compress together with the next. So they can share their noise, if a number makes each block unique. */
+    private static void fill(RandomAccessFile filling, long end) throws IOException {
+        if (filling.getFilePointer() >= end) {
+            return;
+        }
+        SplittableRandom noise = new SplittableRandom();
+        byte[] step = new byte[STEP_BYTES];
+        noise.nextBytes(step);
+        for (long left = end - filling.getFilePointer(); left > 0; left -= STEP_BYTES) {
+            for (int block = 0; block < STEP_BYTES; block += BLOCK_BYTES) {
+                ByteBuffer.wrap(step).putLong(block, noise.nextLong());
+            }
+            for (int from = 0; from < Math.min(left, STEP_BYTES); from += WRITE_BYTES) {
+                filling.write(step, from, WRITE_BYTES);
+            }
+        }
+    }
+
     private void resize(long bytes) {
         isExamined = true;
         try {
@@ -97,16 +118,11 @@ final class DiskReserve {
                 return;
             }
             try (RandomAccessFile filling = new RandomAccessFile(file.toFile(), "rw")) {
-                byte[] step = new byte[STEP_BYTES / 16];
                 // Earlier releases have written zeros, which are replaced in place.
                 boolean hasZeros = filling.length() >= Long.BYTES && filling.readLong() == 0;
                 filling.setLength(Math.min(bytes, filling.length()));
                 filling.seek(hasZeros ? 0 : filling.length());
-                SplittableRandom noise = new SplittableRandom();
-                while (filling.getFilePointer() < bytes) {
-                    noise.nextBytes(step);
-                    filling.write(step);
-                }
+                fill(filling, bytes);
             }
             OwnerAccess.closeFiles(directory.path());
         } catch (IOException failure) {
