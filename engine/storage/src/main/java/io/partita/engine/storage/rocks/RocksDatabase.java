@@ -183,16 +183,15 @@ final class RocksDatabase implements AutoCloseable {
 
     /** Writes all changes or none, and syncs the log if asked. For one thread at a time. */
     void write(WriteBatch batch, boolean sync) throws RocksDBException {
-        byte[] record = BatchRecord.of(isAllDurable ? MARK : NO_MARK, stage(batch));
-        write(sync ? synced : unsynced, record);
+        long bytes = write(sync ? synced : unsynced, isAllDurable ? MARK : NO_MARK, batch);
         isAllDurable = sync;
-        padding.written(record.length, sync);
-        reserve.written(record.length);
+        padding.written(bytes, sync);
+        reserve.written(bytes);
     }
 
     /** Writes all changes or none, past the log: durable with the next flush. For one thread at a time. */
     void writeUnlogged(WriteBatch batch) throws RocksDBException {
-        write(unlogged, BatchRecord.of(NO_MARK, stage(batch)));
+        long unused = write(unlogged, NO_MARK, batch);
     }
 
     /** Reports the deletes of a batch, and returns its changes with an end for each range. */
@@ -225,11 +224,13 @@ final class RocksDatabase implements AutoCloseable {
         }
     }
 
-    private void write(WriteOptions options, byte[] record) throws RocksDBException {
-        try (org.rocksdb.WriteBatch changes = new org.rocksdb.WriteBatch(record)) {
+    /** Returns the size of the batch in the log. */
+    private long write(WriteOptions options, byte[] mark, WriteBatch batch) throws RocksDBException {
+        try (org.rocksdb.WriteBatch changes = BatchRecord.of(mark, stage(batch))) {
             writeWhenFilesKeepUp(options, changes);
+            reclaimer.written(changes.getDataSize());
+            return changes.getDataSize();
         }
-        reclaimer.written(record.length);
     }
 
     /** Waits out here while files are written more slowly than changes come, unless they cannot be written at all. */

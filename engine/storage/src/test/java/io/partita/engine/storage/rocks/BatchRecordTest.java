@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.partita.engine.storage.WriteBatch;
 import io.partita.tck.fixtures.Seeds;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -27,7 +28,7 @@ class BatchRecordTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 127, 128, 16_383, 16_384, 1 << 21})
+    @ValueSource(ints = {0, 1, 127, 128, 16_383, 16_384, 1 << 21, BatchRecord.MOST_BYTES / 2, BatchRecord.MOST_BYTES})
     void hasTheBytesThatRocksDbWouldWrite(int length) throws RocksDBException {
         byte[] key = {1, 2};
         byte[] bytes = new byte[length];
@@ -36,12 +37,13 @@ class BatchRecordTest {
         ours.put(key, bytes);
         ours.delete(bytes);
         ours.deleteRange(bytes, key);
-        try (org.rocksdb.WriteBatch theirs = new org.rocksdb.WriteBatch()) {
+        try (org.rocksdb.WriteBatch theirs = new org.rocksdb.WriteBatch();
+                org.rocksdb.WriteBatch record = BatchRecord.of(key, ours.changes())) {
             theirs.putLogData(key);
             theirs.put(key, bytes);
             theirs.delete(bytes);
             theirs.deleteRange(bytes, key);
-            assertThat(BatchRecord.of(key, ours.changes())).isEqualTo(theirs.data());
+            assertThat(Arrays.mismatch(record.data(), theirs.data())).isEqualTo(-1);
         }
     }
 
@@ -67,8 +69,7 @@ class BatchRecordTest {
         try (Options options = new Options().setCreateIfMissing(true);
                 RocksDB database = RocksDB.open(options, directory.toString());
                 WriteOptions writing = new WriteOptions();
-                org.rocksdb.WriteBatch record =
-                        new org.rocksdb.WriteBatch(BatchRecord.of(new byte[0], batch.changes()))) {
+                org.rocksdb.WriteBatch record = BatchRecord.of(new byte[0], batch.changes())) {
             database.write(writing, record);
             for (byte key = 0; key < KEYS; key++) {
                 assertThat(database.get(new byte[] {key})).as("key %d", key).isEqualTo(expected.get(key));
