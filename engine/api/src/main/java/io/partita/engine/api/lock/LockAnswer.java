@@ -22,7 +22,7 @@ public record LockAnswer(int held, Obstacle obstacle, List<Integer> homes, List<
         DEADLOCK,
         /** The memory for locks is used up. */
         FULL,
-        /** A kept lock cannot be decided yet, because its leader or its home has just changed. */
+        /** The lock cannot be decided yet, because its leader is about to change, or its leader or home has just changed. */
         RECOVERING,
         /** The owner has its locks, but the item of a kept one exists, and may have holders too. */
         ITEM

@@ -91,7 +91,7 @@ final class LeadershipBalance {
         return leaders;
     }
 
-    /** Only a node that leaves the cluster or is down cannot wait for the locks of a long transaction. */
+    /** A node that is being drained cannot wait for the locks of a long transaction. */
     private boolean mustLeave() {
         ClusterNode own = view.state().node(identity.name());
         return own == null || own.state() != ClusterNode.State.UP;
