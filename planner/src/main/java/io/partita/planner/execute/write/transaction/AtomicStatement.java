@@ -252,7 +252,11 @@ public final class AtomicStatement {
                             excess,
                             (setting() == AtomicStatements.ALWAYS ? "atomicStatements=always" : "edition 2")
                                     + " allows no parts",
-                            "write fewer rows at a time",
+                            execution
+                                            .options()
+                                            .allowsDrafts(transactions.store().capabilities())
+                                    ? "write fewer rows at a time, or check that the user may also create, alter and drop the tables"
+                                    : "write fewer rows at a time",
                             cause);
         } else if (rules != null && isTooLarge(cause)) {
             return TransactionRefusals.excess(cause);
