@@ -88,6 +88,11 @@ public final class Migration {
         return this;
     }
 
+    public Migration renew() {
+        take(new DraftRequest(Step.RENEW, draft));
+        return this;
+    }
+
     /** Does all but the commit. */
     public Migration prepare() {
         String first = replace(CHANGED);

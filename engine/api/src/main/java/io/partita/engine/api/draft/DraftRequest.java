@@ -25,6 +25,7 @@ public record DraftRequest(
         BEGIN,
         /** The same for a client within the process of a single engine. Its draft needs no lease, because both end together. */
         BEGIN_IN_PROCESS,
+        /** Starts the lease again, if the draft has one. It fails unless the draft is open. */
         RENEW,
         /** Makes a fork with the definition and the rows of the source, which takes no writes as long as the fork reads it. */
         FORK,

@@ -159,9 +159,10 @@ final class DraftRecords {
                         Condition.Comparator.LESS, Path.of(REOPENED), Operand.of(AttributeValue.of(closedAt)))));
     }
 
-    /** Returns false unless the draft is open. */
+    /** Returns false unless the draft is open. One without a lease gets none, because its client only asks whether it is still open. */
     boolean renew(String draft) {
-        return exist() && tryWrite(update(draft, new Update.Add(Path.of(HEARTBEAT), AttributeValue.of(1))));
+        Update.Action beat = new Update.Add(Path.of(HEARTBEAT), AttributeValue.of(1));
+        return exist() && (tryWrite(update(draft, beat, new Condition.Exists(Path.of(HEARTBEAT)))) || isOpen(draft));
     }
 
     /** Makes the verdict of a draft come after a time. */

@@ -161,6 +161,17 @@ final class InterruptedDraftsTest {
     }
 
     @Test
+    void aDraftWithoutALeaseGetsNoneByARenewal() {
+        try (Engine engine = new Engine()) {
+            Migration migration = engine.begin().prepare().renew();
+            engine.passMinutes();
+            migration.renew().commit().end();
+            assertThat(engine.settled()).isEqualTo(Migration.AFTER);
+            assertThatThrownBy(migration::renew).hasMessageContaining("silent for too long");
+        }
+    }
+
+    @Test
     void readersAndWritersGoOnWhileAClientPausesAroundItsVerdict() {
         try (Engine engine = new Engine()) {
             Migration migration = engine.begin().prepare();
