@@ -10,7 +10,7 @@ import io.partita.engine.partitions.command.ItemCommand;
 import io.partita.engine.partitions.command.Result;
 import io.partita.engine.partitions.command.WriteRun;
 import io.partita.engine.partitions.replicaset.ReplicaSets;
-import io.partita.engine.storage.key.KeyOrder;
+import io.partita.engine.storage.key.KeySort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -87,16 +87,14 @@ final class RunProposals {
                     .sorted
                     .add(new Placed(i, write.command()));
         }
-        lanes.values()
-                .forEach(lane -> lane.sorted.sort(
-                        (one, other) -> KeyOrder.compare(one.command.storageKey(), other.command.storageKey())));
+        lanes.values().forEach(Lane::sort);
         return new ArrayList<>(lanes.values());
     }
 
     /** The writes of one partition, or all writes of an embedded store. */
     private final class Lane {
         private final int replicaSetId;
-        private final List<Placed> sorted = new ArrayList<>();
+        private List<Placed> sorted = new ArrayList<>();
         private int mostWrites = isEmbedded ? Integer.MAX_VALUE : MOST_REPLICATED_WRITES;
         private int done;
         private int sent;
@@ -104,6 +102,10 @@ final class RunProposals {
 
         Lane(int replicaSetId) {
             this.replicaSetId = replicaSetId;
+        }
+
+        void sort() {
+            sorted = KeySort.sorted(sorted, write -> write.command.storageKey());
         }
 
         void propose() {

@@ -1,10 +1,9 @@
 package io.partita.engine.storage.rocks;
 
 import io.partita.engine.storage.WriteBatch;
-import io.partita.engine.storage.key.KeyOrder;
+import io.partita.engine.storage.key.KeySort;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
 import java.util.List;
 import org.rocksdb.RocksDBException;
 
@@ -77,13 +76,9 @@ final class BatchRecord {
 
     /** The write buffer finds the place of a key near that of the last one. The changes of one key keep their order. */
     private static List<WriteBatch.Change> inOrderOfKeys(List<WriteBatch.Change> changes) {
-        if (changes.size() < FEWEST_SORTED
-                || changes.stream().anyMatch(change -> change.kind() == WriteBatch.Kind.DELETE_RANGE)) {
-            return changes;
-        }
-        List<WriteBatch.Change> sorted = new ArrayList<>(changes);
-        sorted.sort((one, other) -> KeyOrder.compare(one.key(), other.key()));
-        return sorted;
+        boolean staysAsItIs = changes.size() < FEWEST_SORTED
+                || changes.stream().anyMatch(change -> change.kind() == WriteBatch.Kind.DELETE_RANGE);
+        return staysAsItIs ? changes : KeySort.sorted(changes, WriteBatch.Change::key);
     }
 
     private static byte tag(WriteBatch.Kind kind) {
