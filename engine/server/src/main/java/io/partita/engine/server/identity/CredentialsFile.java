@@ -113,15 +113,27 @@ public final class CredentialsFile {
                 // A change that is refused must not leave a mistyped directory.
                 Identities unused = change.apply(Identities.NONE);
             }
-            PrivateFiles.createFolder(folder);
-            try (FileChannel channel = PrivateFiles.openLock(folder.resolve(LOCK));
-                    FileLock lock = channel.lock()) {
-                Objects.requireNonNull(lock);
+            return whileLocked(() -> {
                 boolean isFirst = !exists();
                 Identities changed = change.apply(isFirst ? Identities.NONE : read());
                 EncryptionKey with = isFirst ? key.loadOrCreate(random) : key.load();
                 PrivateFiles.replace(path(), SealedBytes.seal(IdentitiesJson.write(changed), with, random));
                 return changed;
+            });
+        }
+    }
+
+    private interface FileWork<T> {
+        T run() throws IOException;
+    }
+
+    private <T> T whileLocked(FileWork<T> work) throws IOException {
+        synchronized (ONE_IN_THIS_PROCESS) {
+            PrivateFiles.createFolder(folder);
+            try (FileChannel channel = PrivateFiles.openLock(folder.resolve(LOCK));
+                    FileLock lock = channel.lock()) {
+                Objects.requireNonNull(lock);
+                return work.run();
             }
         }
     }
@@ -169,11 +181,14 @@ public final class CredentialsFile {
 
     /** Makes this folder a copy of a cluster's credentials. The users that it has had before stay in another file. */
     public void follow(String contact, byte[] sealed) throws IOException {
-        if (exists() && !Files.exists(cluster())) {
-            PrivateFiles.replace(folder.resolve(FORMER), PrivateFiles.read(path()));
-        }
-        write(CLUSTER, contact);
-        PrivateFiles.replace(path(), sealed);
+        Path unused = whileLocked(() -> {
+            if (exists() && !Files.exists(cluster())) {
+                PrivateFiles.replace(folder.resolve(FORMER), PrivateFiles.read(path()));
+            }
+            write(CLUSTER, contact);
+            PrivateFiles.replace(path(), sealed);
+            return path();
+        });
     }
 
     /** What changes when the file does, or null if there is none. */
