@@ -152,7 +152,10 @@ public final class BoundParameters {
     }
 
     private static @Nullable SqlType timeType(@Nullable Object source) {
-        if (source instanceof java.sql.Date || source instanceof LocalDate) {
+        if (source instanceof String || source instanceof Number) {
+            // The test for an interface below is slow when it fails.
+            return null;
+        } else if (source instanceof java.sql.Date || source instanceof LocalDate) {
             return SqlType.DATE;
         }
         boolean isTimestamp = source instanceof TemporalAccessor time

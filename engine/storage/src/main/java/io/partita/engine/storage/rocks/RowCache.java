@@ -141,12 +141,17 @@ final class RowCache {
      */
     void end(WriteBatch batch, Set<RowKey> cached) {
         boolean all = false;
+        // A load changes few cached keys, and their first bytes spare most others a hash.
+        long spaces = 0;
+        for (RowKey key : cached) {
+            spaces |= spaceBit(key.bytes());
+        }
         for (WriteBatch.Change change : batch.changes()) {
             byte @Nullable [] operand = change.operand();
             if (change.kind() == WriteBatch.Kind.DELETE_RANGE) {
                 removeRange(change);
                 all = true;
-            } else if (!cached.isEmpty()) {
+            } else if ((spaces & spaceBit(change.key())) != 0) {
                 RowKey key = key(change.key());
                 if (operand == null || operand.length > MAX_ROW_BYTES) {
                     rows.invalidate(key);
@@ -162,6 +167,10 @@ final class RowCache {
             batch.changes().forEach(change -> endStripe(stripe(key(change.key()))));
         }
         commits = (commits | 1) + 1;
+    }
+
+    private static long spaceBit(byte[] key) {
+        return 1L << (key.length == 0 ? 0 : key[0]);
     }
 
     /** Forgets everything, and caches nothing until {@link #resume}. */
