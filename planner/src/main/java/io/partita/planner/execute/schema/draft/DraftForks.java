@@ -59,9 +59,9 @@ final class DraftForks {
             if (isEnded.get()) {
                 unused = base.draft(new DraftRequest(Step.END, id));
                 throw lost(null);
-            } else if (!isInProcess) {
-                holds.renewAlso(this::renew);
             }
+            // A server that repeats the first step as a request gives a lease even to a draft of its own process.
+            holds.renewAlso(this::renew);
         }
         return id;
     }

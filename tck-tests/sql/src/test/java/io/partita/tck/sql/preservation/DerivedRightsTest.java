@@ -61,6 +61,8 @@ class DerivedRightsTest {
                         MANUAL + "," + READS,
                         "barred",
                         READS + "," + statement("Deny", "*", "*.pay"),
+                        "clerk",
+                        READS + "," + statement("Allow", "*Item", "*"),
                         "leaver",
                         READS,
                         "blind",
@@ -230,6 +232,19 @@ class DerivedRightsTest {
             assertThat(run(ann, "SHOW JOB gone")).contains("23514");
             run(ann, "ALTER TABLE own ALTER n TYPE INT USING n * 100");
             assertThat(attempt(ann, "UNDO JOB gone")).startsWith("!55000");
+        }
+    }
+
+    @Test
+    void aStatementThatNeedsAForkNamesTheMissingRights() throws Exception {
+        try (Connection admin = connect("admin", "server", "large");
+                Connection clerk = connect("clerk", "server", "large")) {
+            fill(admin, "pay");
+
+            assertThat(attempt(clerk, "INSERT INTO pay SELECT g, g FROM generate_series(3, 100100) g"))
+                    .startsWith("!54P04")
+                    .contains("may also create, alter and drop");
+            assertThat(run(clerk, "SELECT count(*) FROM pay")).isEqualTo("2");
         }
     }
 
