@@ -138,13 +138,13 @@ final class Drafts {
         }
     }
 
-    /** Comes before a stream begins or ends, so that it has all records of a commit or none. */
-    void beforeSwitchOfStream(String name) {
+    /** Returns when a stream has all records of the last commit, unless the store cannot write. It also comes before a stream begins or ends. */
+    void completeStream(String name) {
         try {
             finishFolding(name);
         } catch (StoreException failure) {
-            // Dropping the table may be the only way to make room.
-            if (failure.code() != ErrorCode.STORAGE_FULL) {
+            // Reads go on in a full or read-only store, and dropping the table may be the only way to make room.
+            if (failure.code() != ErrorCode.STORAGE_FULL && failure.code() != ErrorCode.ACCESS_DENIED) {
                 throw failure;
             }
         }

@@ -96,10 +96,10 @@ public final class RoutedStore implements ItemStore {
                 new TransactionWrites(named, sets, coordinator, new RangeValidation(named, snapshots, pageReads));
         this.coordinator = coordinator;
         this.transactionReads = new TransactionReads(named, sets);
-        this.streams = new StreamReads(named, sets);
         this.tables = tables;
         this.watch = tables.watch();
         this.drafts = new Drafts(catalog.all(), watch.changes(), sets, tables::now, coordinator.isAlone());
+        this.streams = new StreamReads(named, sets, drafts);
         this.publishing = new PublishingCommit(
                 drafts,
                 new TransactionWrites(
@@ -336,7 +336,7 @@ public final class RoutedStore implements ItemStore {
     @Override
     public TableDescription updateTable(TableUpdate update) {
         if (update instanceof TableUpdate.SwitchStream) {
-            drafts.beforeSwitchOfStream(update.table());
+            drafts.completeStream(update.table());
         }
         return tables.update(update);
     }
@@ -355,7 +355,7 @@ public final class RoutedStore implements ItemStore {
     public void deleteTable(String table) {
         Table known = drafts.catalog.catalog().table(table);
         if (known != null && known.isRecorded()) {
-            drafts.beforeSwitchOfStream(table);
+            drafts.completeStream(table);
         }
         tables.drop(table);
     }

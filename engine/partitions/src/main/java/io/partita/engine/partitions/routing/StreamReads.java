@@ -12,6 +12,7 @@ import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.KeySchema;
 import io.partita.engine.partitions.catalog.Catalog;
 import io.partita.engine.partitions.catalog.StreamShard;
+import io.partita.engine.partitions.catalog.Table;
 import io.partita.engine.partitions.catalog.TableStream;
 import io.partita.engine.partitions.partition.shards.ShardPage;
 import io.partita.engine.partitions.partition.shards.ShardRead;
@@ -35,8 +36,10 @@ final class StreamReads implements Streams {
 
     private final Tables tables;
     private final ReplicaSets sets;
+    private final Drafts drafts;
 
-    StreamReads(Tables tables, ReplicaSets sets) {
+    StreamReads(Tables tables, ReplicaSets sets, Drafts drafts) {
+        this.drafts = drafts;
         this.tables = tables;
         this.sets = sets;
     }
@@ -134,10 +137,16 @@ final class StreamReads implements Streams {
             long after = ChronoUnit.MICROS.between(Instant.EPOCH, timed.time()) - 1;
             return found.iterator(Math.max(after, untrimmed(found, 0, 0).trimmed()));
         }
-        return found.iterator(
-                from instanceof ShardPosition.End end && end == ShardPosition.End.LATEST
-                        ? untrimmed(found, 0, 0).time()
-                        : 0);
+        return found.iterator(from == ShardPosition.End.LATEST ? now(found) : 0);
+    }
+
+    /** The present end of a shard lies behind the records of each commit that readers of its table can see. */
+    private long now(Found found) {
+        Table table = tables.known().table(found.stream().table());
+        if (table != null && table.takesInCommit()) {
+            drafts.completeStream(table.name());
+        }
+        return untrimmed(found, 0, 0).time();
     }
 
     @Override

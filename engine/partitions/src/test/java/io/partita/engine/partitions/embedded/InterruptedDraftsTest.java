@@ -13,6 +13,10 @@ import io.partita.engine.api.expression.Path;
 import io.partita.engine.api.request.TableUpdate;
 import io.partita.engine.api.request.WriteOptions;
 import io.partita.engine.api.request.WriteRequest;
+import io.partita.engine.api.stream.ShardCursor;
+import io.partita.engine.api.stream.ShardPosition;
+import io.partita.engine.api.stream.StreamId;
+import io.partita.engine.api.stream.Streams;
 import io.partita.engine.api.table.TableDefinition;
 import io.partita.engine.partitions.FaultyStore;
 import io.partita.engine.partitions.Migration;
@@ -114,6 +118,29 @@ final class InterruptedDraftsTest {
                         .containsOnly(expected);
             }
         }
+    }
+
+    @Test
+    void theEndOfAStreamLiesBehindACommitWhoseClientHasDied() {
+        try (Engine engine = new Engine()) {
+            engine.begin().prepare().commit();
+            try (ItemStore readOnly = EmbeddedStore.openReadOnly(engine.disk.copy(), OPTIONS, new SteppedExecutor())) {
+                assertNothingFollowsTheEnd(readOnly);
+            }
+
+            assertNothingFollowsTheEnd(engine.store);
+            Migration.checkStream(engine.store, true);
+        }
+    }
+
+    private static void assertNothingFollowsTheEnd(ItemStore store) {
+        Streams streams = store.streams();
+        StreamId stream = streams.list(Migration.CHANGED).get(0);
+        assertThat(streams.describe(stream).shards())
+                .isNotEmpty()
+                .allMatch(shard -> new ShardCursor(streams, stream, shard, ShardPosition.End.LATEST)
+                        .read(1)
+                        .isEmpty());
     }
 
     @ParameterizedTest

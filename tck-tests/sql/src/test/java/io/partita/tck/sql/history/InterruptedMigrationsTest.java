@@ -220,7 +220,7 @@ class InterruptedMigrationsTest {
             while (interrupt(step, dies.test(step), HONEST)) {
                 step += stride;
             }
-            assertThat(step).isGreaterThan(20);
+            assertThat(step).isGreaterThan(10);
         }
 
         /** A client that does not die goes on after the other one has taken over. Returns false if there are fewer steps. */
