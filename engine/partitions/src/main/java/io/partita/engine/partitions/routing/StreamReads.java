@@ -137,7 +137,8 @@ final class StreamReads implements Streams {
             long after = ChronoUnit.MICROS.between(Instant.EPOCH, timed.time()) - 1;
             return found.iterator(Math.max(after, untrimmed(found, 0, 0).trimmed()));
         }
-        return found.iterator(from == ShardPosition.End.LATEST ? now(found) : 0);
+        boolean isLatest = from instanceof ShardPosition.End end && end == ShardPosition.End.LATEST;
+        return found.iterator(isLatest ? now(found) : 0);
     }
 
     /** The present end of a shard lies behind the records of each commit that readers of its table can see. */
